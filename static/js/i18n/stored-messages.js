@@ -28,6 +28,16 @@ export function sentenceView({ text, message }) {
   return view;
 }
 
+/** @type {(sentence: Sentence) => string | undefined} its key in the catalogue of messages */
+export function messageID({ message }) {
+  return message && idOf(parse(message));
+}
+
+/** @param {unknown[]} parts wording and arguments in turn */
+function idOf(parts) {
+  return parts.map((part, index) => (index % 2 === 0 ? part : `{${(index - 1) / 2}}`)).join("");
+}
+
 /** @type {(stored: string) => unknown[]} returns wording and arguments in turn */
 function parse(stored) {
   try {
@@ -45,7 +55,7 @@ function parse(stored) {
  * @returns {unknown}
  */
 function worded(parts, startsSentence) {
-  const id = parts.map((part, index) => (index % 2 === 0 ? part : `{${(index - 1) / 2}}`)).join("");
+  const id = idOf(parts);
   const template = serverTemplate(id);
   // Splitting on a pattern with a group puts the arguments' numbers at the odd indices.
   const ordered = template?.split(PLACEHOLDER).map((part, index) => (index % 2 === 0 ? part : parts[2 * Number(part) + 1])) ?? parts;

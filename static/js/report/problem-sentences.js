@@ -2,7 +2,7 @@
 
 import { element, folded } from "../dom.js";
 import { t } from "../i18n/messages.js";
-import { sentenceView } from "../i18n/stored-messages.js";
+import { messageID, sentenceView } from "../i18n/stored-messages.js";
 import { describeCheck } from "./checks.js";
 import { hasOwnHeading, headingOf, isAboutExactCopies } from "./problem-text.js";
 
@@ -15,6 +15,17 @@ import { hasOwnHeading, headingOf, isAboutExactCopies } from "./problem-text.js"
  */
 
 const MAX_OPEN_LINES = 5;
+/** The remarks on what `quorum clean` would leave of a problem. */
+const CLEANING_REMARKS = [
+  "after cleaning, these remain: {0}",
+  "after cleaning, rows that share only a passage or a part may remain",
+  "cleaning keeps the rows that differ as stored, such as in another column",
+];
+
+/** @type {(problem: Problem) => Problem} a version is repaired in its project, and is never cleaned */
+export function withoutCleaning(problem) {
+  return { ...problem, remarks: problem.remarks?.filter((remark) => !CLEANING_REMARKS.includes(messageID(remark) ?? "")) };
+}
 
 /**
  * Returns a problem's heading, and below it a paragraph for each line and one for the remarks.

@@ -14,7 +14,8 @@ const EXACT_CHECKS = ["duplicates.exact", "leakage.exact_overlap"];
 /** @type {(problem: Problem, report: Report) => string} one sentence with its figure */
 export function headingOf(problem, report) {
   const { id, rows: count, of_rows: total, splits, columns = [] } = problem;
-  const name = columns.length > 0 ? `${problemName(id)} (${formatList(columns)})` : problemName(id);
+  const title = titleOf(problem, report);
+  const name = columns.length > 0 ? `${title} (${formatList(columns)})` : title;
   if (!count) return `${name}.`;
   if (!total) return t("problem.rows", { name, count });
   const place = placeOf(problem, report);
@@ -22,6 +23,13 @@ export function headingOf(problem, report) {
   const isAlike = problem.lines && !isAboutExactCopies(problem) && hasMessage(`problem.alike.${id}_other`);
   const key = isAlike ? `problem.alike.${id}` : hasOwnHeading(problem) ? `problem.found.${id}` : "problem.found.any";
   return t(key, { name, count, total, place, other });
+}
+
+/** @type {(problem: Problem, report: Report) => string} some checks have a name for each kind of finding */
+function titleOf({ id }, { checks }) {
+  const kinds = new Set(checks.find((check) => check.id === id)?.findings?.map(({ kind }) => kind));
+  const key = `problem.name.${id}.${[...kinds][0]}`;
+  return kinds.size === 1 && hasMessage(key) ? t(key) : problemName(id);
 }
 
 /** @param {Problem} problem whether most rows of its first line are equal to another, and not only like it */

@@ -55,22 +55,19 @@ export function reportSummary(report, subject) {
  */
 export function reportBody(report, findings, subject) {
   const view = (/** @type {Problem} */ problem) => problemView(problem, report, findings, subject);
-  const listed = problemsOf(report);
-  const open = withoutQuestions(listed, findings);
-  const passed = report.checks.filter((check) =>
-    check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
+  const open = withoutQuestions(problemsOf(report), findings);
+  const passed = foldedPasses(report, findings);
   const withRows = passed.filter(({ id }) => findings.checks[id]);
   const noteOf = (/** @type {Check} */ check) => noteOnRows(check, findings.checks[check.id]);
-  // A few wrong labels are worth correcting, so they are not folded away with the rest.
-  const doubts = withRows.filter((check) => hasTrait(check, "doubts_labels"));
+  const doubts = passedChecks(report).filter((check) => !passed.includes(check));
   const [defects, observations] = [open.filter(isDefect), observationsOf(open)];
   const tip = report.inputs.length > 1 && helpTip(t("report.splits"), t("report.splits.meaning"));
   const silent = passed.filter((check) => !withRows.includes(check));
   const skipped = report.checks.filter((check) => check.verdict === "skipped");
   const folds = [
     acceptedList(report, subject),
-    fold("pass", passed.length - doubts.length, [
-      element("div", {}, withRows.filter((check) => !doubts.includes(check)).map(noteOf).map(view)),
+    fold("pass", passed.length, [
+      element("div", {}, withRows.map(noteOf).map(view)),
       element("ul", {}, silent.map(({ id }) => element("li", {}, describeCheck(id, "name")))),
     ]),
     skippedChecks("skipped", skipped.filter((check) => incompleteSearches(report).includes(check))),
@@ -82,6 +79,22 @@ export function reportBody(report, findings, subject) {
     doubts.length > 0 && headed(t("problem.doubts"), t("problem.doubts.hint"), doubts.map(noteOf).map(view)),
     element("div", { class: "folds" }, folds),
   ].filter(Boolean);
+}
+
+/** @type {(report: Report) => Check[]} the checks that have passed and take part in no problem or observation */
+function passedChecks(report) {
+  const listed = problemsOf(report);
+  return report.checks.filter((check) =>
+    check.verdict === "pass" && !hasAccepted(check) && !listed.some(({ checks }) => checks.includes(check.id)));
+}
+
+/**
+ * The passed checks that a report folds away. A few wrong labels are worth correcting, so their check stays in view.
+ *
+ * @type {(report: Report, findings: import("./checks.js").Findings) => Check[]}
+ */
+export function foldedPasses(report, findings) {
+  return passedChecks(report).filter((check) => !(findings.checks[check.id] && hasTrait(check, "doubts_labels")));
 }
 
 /** @param {HTMLElement[]} views */

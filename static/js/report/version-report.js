@@ -14,11 +14,12 @@ import { isActive } from "../versions/verdict.js";
 import { hasAccepted, isAlarm, splitName, verdictsOf } from "./checks.js";
 import { disagreementAdvice } from "./disagreement.js";
 import { fitnessOf, versionHeadline } from "./headline.js";
+import { withoutCleaning } from "./problem-sentences.js";
 import { withQuestionTitles } from "./question-titles.js";
 import { showResolved, showTies } from "./history.js";
 import { versionReading } from "./reading.js";
 import { Repairs } from "./repairs.js";
-import { progressOf, reportBody, reportSummary } from "./report-view.js";
+import { foldedPasses, progressOf, reportBody, reportSummary } from "./report-view.js";
 
 /** @typedef {import("../export/state.js").State} State */
 
@@ -92,7 +93,8 @@ export class VersionReport {
     if (job?.state !== "done" || !job.checks) return this.#showUnchecked(version, job);
     const base = this.#query.get("since") ?? version.parent;
     const earlier = reports.find((each) => each.version === base && each.checks);
-    return this.#showReport(version, job, earlier, tasks.open + tasks.contested);
+    const hasPartialExport = jobs.some((each) => each.version === version.name && each.options?.keep);
+    return this.#showReport(version, job, earlier, tasks.open + tasks.contested, hasPartialExport);
   }
 
   /** @param {string | null} name */
@@ -156,8 +158,9 @@ export class VersionReport {
    * @param {any} job
    * @param {any} earlier the job of the report to compare with, if any
    * @param {number} waiting the number of tasks without a label
+   * @param {boolean} hasPartialExport whether an export of the version has conditions
    */
-  async #showReport(version, job, earlier, waiting) {
+  async #showReport(version, job, earlier, waiting, hasPartialExport) {
     const { api, path } = this.#page;
     const folder = `${path}/versions/${version.name}`;
     const shown = this.#shown && this.#shown.job === job.id ? this.#shown : await this.#build(version, job, folder);
@@ -170,7 +173,9 @@ export class VersionReport {
     const unaccepted = shown.report.checks.filter((/** @type {any} */ check) => !hasAccepted(check));
     showResolved(this.#page, version.name, earlier, verdictsOf(unaccepted), waiting);
     showTies(this.#page, ties, this.#reload);
-    renderIfChanged(byId("status"), job.id, () => reportSummary(shown.report, "version"));
+    const scope = t("report.scope", { name: version.name, total: version.examples - version.erased });
+    renderIfChanged(byId("status"), [job.id, hasPartialExport], () =>
+      [hasPartialExport && element("p", { class: "readable" }, scope), ...reportSummary(shown.report, "version")]);
     const mayChange = mayExport(this.#page);
     const checkAgain = () => api.post(`${folder}/report`).then(this.#reload);
     const save = (/** @type {string} */ file, /** @type {string} */ text) =>
@@ -199,7 +204,7 @@ export class VersionReport {
       api.get(`${folder}/report.json`), api.get(`${folder}/findings.json`), api.get(`${folder}/accepted-problems`),
     ]);
     const titleOf = (/** @type {string} */ question) => questionTitle(project, question);
-    report.problems &&= withQuestionTitles(report.problems, titleOf);
+    report.problems &&= withQuestionTitles(report.problems, titleOf).map(withoutCleaning);
     /** @type {Repairs[]} */
     const repairs = [];
     const doubted = new Set(Object.values(findings.checks).flatMap((rows) => rows.tasks.doubted));
@@ -224,15 +229,14 @@ export class VersionReport {
       },
     });
     const isProblem = (/** @type {any} */ part) => part.querySelector(".finding.fail, .finding.warn") !== null;
-    const rest = this.#rest(report, [...body.filter((part) => !isProblem(part)), versionReading(report)]);
+    const rest = this.#rest(foldedPasses(report, findings).length, [...body.filter((part) => !isProblem(part)), versionReading(report)]);
     byId("report").replaceChildren(...body.filter(isProblem), rest);
     byId("report").inert = false;
     return (this.#shown = { job: job.id, report, repairs });
   }
 
-  /** @type {(report: import("./checks.js").Report, parts: unknown[]) => HTMLElement} */
-  #rest({ checks }, parts) {
-    const count = checks.filter((check) => check.verdict === "pass" && !hasAccepted(check)).length;
+  /** @type {(count: number, parts: unknown[]) => HTMLElement} `count` is that of the passed checks among the parts */
+  #rest(count, parts) {
     const tally = element("span", { class: "muted" }, t("report.others.pass", { count }));
     const fold = element(
       "details",
@@ -265,10 +269,11 @@ export class VersionReport {
     const { api, path } = this.#page;
     const { name, parent, is_snapshot: isSnapshot } = version;
     const choices = isSnapshot ? parent && await api.get(`${path}/versions/${parent}`) : version;
-    const { ratios, seed = 0, filter, keep_splits } = choices ?? {};
+    const { ratios, seed = 0, filter, keep_splits, judge } = choices ?? {};
     // A rounded seed would deal all groups anew.
     if (!Number.isSafeInteger(seed)) return showToast(t("report.large-seed"));
-    const next = await api.post(`${path}/versions`, { ratios, seed, keep_splits, filter: filter ?? undefined });
+    const draft = { ratios, seed, keep_splits, filter: filter ?? undefined, judge: judge ?? undefined };
+    const next = await api.post(`${path}/versions`, draft);
     if (next.name === name) return showToast(t("freeze.unchanged", { name }));
     await this.#onDecision(next.name);
     this.open(next.name, { since: name });
