@@ -90,3 +90,61 @@ def test_verdict_is_about_the_kept_rows(site, new_page, rows, of_kept, of_versio
     page.get_by_role("radio", name="A grader").check()
     start_export(page)
     expect(page.locator("#headline")).to_contain_text(of_version)
+
+
+def test_chats_are_exported_with_openais_tool_calls(site, graded, new_page):
+    page = new_page(site.base)
+    log_in(page, "lead", f"{graded.path}/export")
+    page.get_by_label("Write tool calls as OpenAI does").check()
+    rows = downloaded_rows(page)
+    assert len(rows) == 10
+    assert all(isinstance(row["messages"][2]["tool_calls"][0]["function"]["arguments"], str) for row in rows)
+    expect(export_row(page, "v1")).to_contain_text("A chat model")
+    page.reload()
+    expect(page.get_by_label("Write tool calls as OpenAI does")).to_be_checked()
+
+
+def test_report_of_a_filtered_export_says_its_rows_and_keeps_the_judge(site, new_page):
+    rows = telltale_replies(40) + [{"prompt": sentence(n), "response": "Fine.", "judge": "pass"} for n in range(6)]
+    graded = Graded(site, rows, [{"name": "prompt"}, {"name": "response"}])
+    page = new_page(site.base)
+    log_in(page, "lead", f"{graded.path}/export?keep=verdict%3Dpass&judge=judge")
+    download_export(page)
+    expect(page.locator("#headline")).to_contain_text("Your download has 46 of the version’s 86 rows.")
+    expect(page.locator("#card-status")).to_contain_text("The report checks all 86 rows of v1.")
+
+    page.locator("#card-status").get_by_role("link", name="Read the report").click()
+    expect(page.locator("#status")).to_contain_text("This report is about all 86 rows of v1")
+    counts = page.locator("#report").get_by_text("checks passed").all_text_contents()
+    assert len(counts) == 2 and counts[0] == counts[1]
+    graded.import_rows([{"prompt": "One more?", "response": "Yes.", "verdict": "pass"}], "&as=annotations&author=ann")
+    page.locator("#steps").get_by_role("button", name="Make and check the next version").click()
+    expect(page.locator("#subject")).to_contain_text("Version v2")
+    latest = graded.call("lead", "GET", f"{graded.path}/versions")["versions"][-1]
+    assert (latest["judge"], latest["examples"]) == ("judge", 87)
+
+
+def test_page_explains_what_the_sample_keeps_out(site, new_page):
+    def label(tasks: list[int]) -> None:
+        graded.import_rows([{"task": task, "verdict": "pass"} for task in tasks], "&as=annotations&author=ann")
+
+    graded = Graded(site, [{"messages": agent_run(n, sentence(n)), "judge": "pass"} for n in range(160)])
+    graded.call("lead", "PUT", f"{graded.path}/sample", {"share": 0.5, "unit": "task"})
+    labeled = []
+    while len(labeled) < 40:
+        tasks = graded.call("lead", "GET", f"{graded.path}/sample")["sample"]["undecided"][:40 - len(labeled)]
+        label(tasks)
+        labeled += tasks
+    drawn = graded.call("lead", "GET", f"{graded.path}/sample")["sample"]["tasks"]
+    page = new_page(site.base)
+    log_in(page, "lead", f"{graded.path}/export?keep=verdict%3Dpass&judge=judge")
+    waiting = page.locator("#card-counts dt:has-text('In the sample without a label') + dd")
+    expect(waiting).to_have_text(str(drawn - 40))
+    expect(page.locator("#card-remarks")).to_contain_text("never take the judge’s verdict")
+    expect(page.locator("#split-sizes")).to_contain_text("Rows that this keeps out of training: 40.")
+
+    page.get_by_role("button", name="Change").click()
+    for split, share in (("train", "100"), ("validation", "0"), ("test", "0")):
+        page.locator(f"#split-options [name={split}]").fill(share)
+    expect(page.locator(".split-legend .train b")).to_have_text(str(160 - drawn + 40))
+    expect(page.locator("#split-sizes")).not_to_contain_text("random sample")

@@ -31,14 +31,20 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   renderIfChanged(byId("card-counts"), counts(state, rows, choice), (lines) =>
     lines.map(([key, count]) => [element("dt", {}, t(`export.count.${key}`)), element("dd", {}, formatCount(count))]));
   const kept = rows?.kept?.by_judge ? rows.kept : null;
-  renderIfChanged(byId("card-remarks"), [kept, choice.isPairs], () =>
-    kept && [badRows(page.project, kept, choice.isPairs), choice.isPairs && caption(t("export.bad.pairs"))]);
+  const waitsForSample = waitingInSample(rows, choice) > 0;
+  renderIfChanged(byId("card-remarks"), [kept, choice.isPairs, waitsForSample], () => [
+    waitsForSample && sampleRemark(page.project),
+    kept && [badRows(page.project, kept, choice.isPairs), choice.isPairs && caption(t("export.bad.pairs"))],
+  ]);
   // Rows that conditions choose have no verdict before the gate has seen them.
   const version = choice.request?.keep ? undefined : state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
   const job = outcome?.phase === "done" ? outcome.job : null;
-  renderIfChanged(byId("card-status"), [name, fitness, isSpreadsheet, outcome?.phase, outcome?.remark], () =>
-    outcome && outcome.phase !== "done" ? progress(outcome) : standing(page.project, { name, fitness, job }, isSpreadsheet));
+  renderIfChanged(byId("card-status"), [name, fitness, isSpreadsheet, outcome?.phase, outcome?.remark, outcome?.part], () => {
+    if (outcome && outcome.phase !== "done") return progress(outcome);
+    const scope = outcome?.part && caption(t("export.scope", { name: name ?? "", ...outcome.part }));
+    return [standing(page.project, { name, fitness, job }, isSpreadsheet), scope];
+  });
 
   const [start, again] = [byId("start"), byId("download-again")];
   start.textContent = t(isSpreadsheet ? "download.start" : "export.start");
@@ -54,18 +60,30 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
 }
 
 /** @type {(state: State, rows: Rows | null, choice: import("./plan.js").Choice) => [string, number][]} */
-function counts({ tasks }, rows, { request, judge, isPairs }) {
+function counts({ tasks }, rows, choice) {
+  const { request, judge, isPairs } = choice;
   const unsettled = rows?.isEarlier ? 0 : tasks.open + tasks.contested;
   if (request === null) return withoutZeros(["labeled", tasks.settled], ["blank", unsettled]);
   const { examples = tasks.settled, withheld = 0, omitted_model_labels: byModel = 0, kept } = rows ?? {};
   const waiting = judge === null ? unsettled : tasks.settled + unsettled - examples - withheld - byModel;
+  const inSample = waitingInSample(rows, choice);
   /** @type {[string, number][]} */
-  const leftOut = [["waiting", waiting], ["withheld", withheld], ["by-model", byModel]];
+  const leftOut = [["in-sample", inSample], ["waiting", waiting - inSample], ["withheld", withheld], ["by-model", byModel]];
   if (!kept) return withoutZeros(["labeled", examples], ...leftOut);
   const others = isPairs ? "rejected" : "not-kept";
   return withoutZeros(
     ["by-people", kept.by_people], ["by-judge", kept.by_judge], ["accepted", kept.accepted], [others, kept.left_out], ...leftOut,
   );
+}
+
+/** @type {(rows: Rows | null, choice: import("./plan.js").Choice) => number} the tasks that lack a verdict for that reason */
+function waitingInSample(rows, { judge }) {
+  return judge === null ? 0 : rows?.waiting_in_sample ?? 0;
+}
+
+/** @param {any} project */
+function sampleRemark(project) {
+  return element("p", {}, t("export.sample-waits"), " ", element("a", { href: pageURL(project, "model") }, t("export.sample-waits.see")));
 }
 
 /** @type {(...lines: [string, number][]) => [string, number][]} the first line always stays */

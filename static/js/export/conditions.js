@@ -63,11 +63,22 @@ export function describeTest(project, { question, test }) {
   return isSide ? t(`kind.pair.${answer}`) : answer;
 }
 
+/** @type {(project: Project, name: string) => string | null} what a question with `each` is asked about, such as "call" */
+export function elementOf({ form }, name) {
+  const question = form.questions.find((each) => each.name === name);
+  if (!question?.each) return null;
+  if (question.calls) return "call";
+  const regions = form.questions.find((each) => each.name === question.each);
+  if (regions) return regions.kind === "span" ? "span" : "segment";
+  return form.fields.some((field) => field.name === question.each && field.type === "chat" && !field.list) ? "turn" : "item";
+}
+
 /** @type {(project: Project, keep: string[]) => string} such as "pass only" */
 export function describeConditions(project, keep) {
   const hasOneQuestion = project.form.questions.filter(({ kind }) => kind !== "text").length === 1;
   const parts = keep.map(parseCondition).map((condition) => {
-    const value = describeTest(project, condition);
+    const part = elementOf(project, condition.question);
+    const value = describeTest(project, condition) + (part ? ` ${t(`export.keep.every.${part}`)}` : "");
     return hasOneQuestion ? value : t("versions.named-value", { name: conditionTitle(project, condition.question), value });
   });
   return hasOneQuestion ? t("export.keep.only", { answers: formatList(parts) }) : formatList(parts);

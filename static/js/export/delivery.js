@@ -21,6 +21,7 @@ import { hasFiles, jobsOf, rowsWritten } from "./state.js";
  * @property {Request | null} request as the user chose it, or null for the spreadsheet
  * @property {Job | null} job the export's
  * @property {string} fitness the verdict of the version as it holds for the export, or `measuring`
+ * @property {{rows: number, total: number}} [part] the rows that conditions have kept, and those of the whole version
  * @property {string} remark what is going on, or what went wrong
  */
 
@@ -103,6 +104,8 @@ export class Delivery {
     const rows = job?.options?.keep ? await rowsWritten(this.#page, state, job) : null;
     const fitness = verdictOfExport(jobs, version, job, rows);
     const isMeasuring = fitness === "unmeasured" && jobs.some((each) => each.kind === "measure" && isActive(each));
+    const total = version ? version.examples - version.erased : 0;
+    outcome.part = rows !== null && rows < total ? { rows, total } : undefined;
     outcome.fitness = isMeasuring ? "measuring" : fitness;
     if (started) await this.#follow(outcome, state, job);
   }

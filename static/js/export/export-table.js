@@ -12,7 +12,7 @@ import { exportVerdict, gateVerdict, isStopped, jobState, verdictOfExport, verdi
 import { VersionDialog } from "../versions/version-dialog.js";
 import { describeConditions } from "./conditions.js";
 import { describeOptions } from "./format-options.js";
-import { purposeOf, purposeTitle } from "./purposes.js";
+import { OPENAI_CALLS, purposeOf, purposeTitle } from "./purposes.js";
 import { bytesOf, hasFiles, jobsOf, mayExport, rowsWritten } from "./state.js";
 
 /**
@@ -171,7 +171,8 @@ function appearance({ version, fitness, latest, done }) {
 function describeExport(project, options, job) {
   const purpose = purposeOf(project, options, job);
   const keep = job.options?.keep;
-  if (purpose) return [purposeTitle(purpose), keep ? describeConditions(project, keep) : ""];
+  const layout = job.options?.styles?.includes(OPENAI_CALLS) && t("export.style.openai-calls");
+  if (purpose) return [purposeTitle(purpose), [keep && describeConditions(project, keep), layout].filter(Boolean).join(" · ")];
   const format = options.formats.find((/** @type {any} */ { name }) => name === job.format);
   return [format?.title ?? job.format, describeOptions(job.options ?? {}, project)];
 }

@@ -2,7 +2,7 @@ import { byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { languageButton } from "../sources/language-button.js";
 import { FormatOptions } from "./format-options.js";
-import { purposeOf, purposesFor, purposeTitle } from "./purposes.js";
+import { OPENAI_CALLS, purposeOf, purposesFor, purposeTitle } from "./purposes.js";
 
 /**
  * @typedef {{title: string, request: Record<string, any> | null, isForChats?: boolean}} Choice the spreadsheet has no request
@@ -17,6 +17,7 @@ export class FormatStep {
   #page;
   #reload;
   #menu = /** @type {HTMLSelectElement} */ (byId("other-format"));
+  #openAICalls = /** @type {HTMLInputElement} */ (byId("openai-calls"));
   /** @type {Purpose[]} */
   #purposes = [];
   /** @type {any[]} */
@@ -50,7 +51,10 @@ export class FormatStep {
   get choice() {
     if (this.#chosen === OTHER) return { title: this.#other.title, request: this.#options?.request ?? null };
     const purpose = /** @type {Purpose} */ (this.#purposes.find((each) => keyOf(each) === this.#chosen));
-    return { title: purposeTitle(purpose), request: purpose.request, isForChats: purpose.isForChats };
+    const { request, isForChats } = purpose;
+    const styles = [...(request?.styles ?? []), OPENAI_CALLS];
+    const hasStyle = isForChats && this.#openAICalls.checked;
+    return { title: purposeTitle(purpose), request: hasStyle ? { ...request, styles } : request, isForChats };
   }
 
   /** "csv" or "xlsx" */
@@ -107,6 +111,7 @@ export class FormatStep {
   /** @type {(options: any, job: import("./state.js").Job) => void} */
   #chooseAgain(options, job) {
     const purpose = purposeOf(this.#page.project, options, job);
+    this.#openAICalls.checked = Boolean(job.options?.styles?.includes(OPENAI_CALLS));
     if (purpose) this.#chosen = keyOf(purpose);
     else if (this.#formats.some(({ name }) => name === job.format)) this.#chooseFormat(job.format);
   }
@@ -139,6 +144,7 @@ export class FormatStep {
     if (isOther) this.#options?.showFor(this.#other);
     byId("format-options").hidden = !isOther;
     byId("file-type").hidden = this.choice.request !== null;
+    byId("call-layout").hidden = !this.choice.isForChats;
   }
 }
 

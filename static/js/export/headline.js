@@ -66,7 +66,7 @@ function growth(rows, { version, is_exported: isExported, examples }) {
  * @param {Headline | null} ofReport that of the report on the page, which knows what the problem is
  * @returns {Headline | null} null if the export has ended without files or a verdict
  */
-export function deliveryHeadline({ phase, version: name, fitness, job }, ofReport) {
+export function deliveryHeadline({ phase, version: name, fitness, job, part }, ofReport) {
   if (name === null) return null;
   if (phase === "running") return { answer: t("export.running", { name }), sequel: t("export.running.sequel") };
   if (phase === "stopped") {
@@ -74,6 +74,10 @@ export function deliveryHeadline({ phase, version: name, fitness, job }, ofRepor
     return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), look: "fail" };
   }
   if (phase !== "done") return null;
+  if (part && (fitness === "fail" || fitness === "warn")) {
+    const sequel = `${t("download.part", part)} ${t(`download.part.${fitness}`, part)}`;
+    return { answer: t(`fitness.${fitness}`, { name }), sequel, look: fitness };
+  }
   // A check also passes if its problem is accepted.
   const isAccepted = job?.gate?.accepted?.length > 0 && ["pass", "small"].includes(fitness);
   const found = isAccepted ? t("report.tally.accepted") : t(`fitness-sequel.${fitness}`, { minimum: MIN_EXAMPLES });

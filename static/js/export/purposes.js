@@ -46,6 +46,8 @@ const PURPOSES = [
 ];
 /** @type {Purpose} */
 const SPREADSHEET = { name: "spreadsheet", request: null };
+/** The style that writes the tool calls of graded chats in OpenAI's layout. */
+export const OPENAI_CALLS = "string-arguments";
 const MAX_CLASSIFIERS = 2;
 /** The purposes that a project of graded chats lists only under "Something else". */
 const GENERAL = ["spreadsheet", "form", "classifier"];
@@ -128,7 +130,7 @@ function suitsSpans(purpose, question, { fields }) {
 export function requestKeeping({ kind, form }, { request, isForChats }, keep) {
   if (request === null) return null;
   const isChat = request.format === "chat";
-  if (keep.length === 0) return isChat && isForChats ? { ...request, styles: ["chats"] } : request;
+  if (keep.length === 0) return isChat && isForChats ? { ...request, styles: ["chats", ...(request.styles ?? [])] } : request;
   return isChat && !isForChats && kind !== "form" ? { ...request, keep, question: form.questions[0].name } : { ...request, keep };
 }
 
@@ -142,9 +144,10 @@ export function requestKeeping({ kind, form }, { request, isForChats }, keep) {
 export function purposeOf(project, options, job) {
   // A reason and the omission of long clips are added when an export is repeated.
   const sent = { ...job.options, format: job.format, reason: null, omit_too_long: null };
+  const ofChats = { ...sent, styles: sent.styles?.filter((/** @type {string} */ style) => style !== OPENAI_CALLS) };
   return purposesFor(project, options).find((purpose) => {
     const request = requestKeeping(project, purpose, job.options?.keep ?? []);
-    return request !== null && spelled(request) === spelled(sent);
+    return request !== null && spelled(request) === spelled(purpose.isForChats ? ofChats : sent);
   });
 }
 

@@ -31,6 +31,8 @@
  * @property {Record<string, number>} splits
  * @property {number} [withheld]
  * @property {number} [omitted_model_labels]
+ * @property {number} [waiting_in_sample] the tasks of the random sample that have no label yet
+ * @property {number} [held_out_sample] the rows of the random sample that are in validation and test
  * @property {Comparison | null} [comparison]
  * @property {Kept | null} [kept]
  */

@@ -1,7 +1,9 @@
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { select } from "../ui/field.js";
-import { conditionTitle, describeTest, likelyCondition, mainFilter, parseCondition, spellCondition, testsFor } from "./conditions.js";
+import {
+  conditionTitle, describeTest, elementOf, likelyCondition, mainFilter, parseCondition, spellCondition, testsFor,
+} from "./conditions.js";
 
 /**
  * @typedef {import("./conditions.js").Condition} Condition
@@ -100,7 +102,9 @@ export class RowsStep {
       "aria-label": t("export.keep.remove", { number }),
     });
     const opening = t(index === 0 ? "export.keep.where" : "export.keep.and");
-    return element("div", { class: "row condition" }, word(opening), questions, word(t("export.keep.is")), tests, remove);
+    const part = elementOf(project, question);
+    const scope = part && word(`${t(`export.keep.every.${part}`)}${t("export.keep.or-none")}`);
+    return element("div", { class: "row condition" }, word(opening), questions, word(t("export.keep.is")), tests, scope, remove);
   }
 
   #add() {

@@ -6,6 +6,9 @@ import { termTip } from "../ui/term.js";
 import { SplitFields, SPLITS } from "../versions/split-fields.js";
 import { movesNotice } from "./split-moves.js";
 
+/** Groups that keep an earlier split can put a few other rows beside the sample. */
+const MIN_SAMPLE_SHARE = 0.9;
+
 /** "How are they split?": the sizes of the splits, their options, and the rows that would change their split. */
 export class SplitStep {
   #page;
@@ -55,7 +58,11 @@ export class SplitStep {
     if (isEarlier) this.unfold(false);
     byId("split-sizes").classList.toggle("outdated", isOutdated);
     const sizes = (rows?.kept ?? rows)?.splits;
-    renderIfChanged(byId("split-sizes"), [sizes, remark], () => (sizes ? splitSizes(sizes, remark) : caption(t("splits.counting"))));
+    const isFromSample = rows !== null && isEvaluatedOnSample(rows);
+    renderIfChanged(byId("split-sizes"), [sizes, remark, isFromSample], () => {
+      if (!sizes) return caption(t("splits.counting"));
+      return [splitSizes(sizes, remark), isFromSample && caption(t("splits.sample", { number: sizes.validation + sizes.test }))];
+    });
     const problem = isEarlier ? null : this.fields.check()?.[1];
     const comparison = isOutdated ? null : rows?.comparison;
     const tiesRewordings = !isEarlier && this.fields.draft.tie_rewordings;
@@ -81,6 +88,11 @@ export class SplitStep {
 function describeKept({ version: name, removed }, next) {
   if (name === next) return t("splits.same", { name });
   return removed > 0 ? t("splits.kept-rest", { name, number: removed }) : t("splits.kept", { name });
+}
+
+/** @param {import("./row-preview.js").Rows} rows whether the random sample decides the sizes of validation and test */
+function isEvaluatedOnSample({ held_out_sample: drawn = 0, splits }) {
+  return drawn > 0 && drawn >= MIN_SAMPLE_SHARE * (splits.validation + splits.test);
 }
 
 /** @param {string} text */

@@ -25,7 +25,8 @@ extension [ChatMessage] {
             } else if let id = turn.others["tool_call_id"], imported.contains(id.text ?? "") {
                 open.removeAll { $0.id == id }
             } else if !open.isEmpty {
-                turn.others["tool_call_id"] = open.remove(at: open.firstIndex { $0.tool == turn.others["name"] } ?? 0).id
+                turn.others["tool_call_id"] =
+                    open.remove(at: open.firstIndex { $0.tool == turn.others["name"] } ?? 0).id
             }
             return turn
         }

@@ -35,7 +35,9 @@ struct ChatMessage: Equatable {
     ///
     /// LangChain's messages stay a text, because released exports of comparisons have them so.
     static func parse(_ text: String) -> [ChatMessage]? {
-        guard let turns = turns(in: text), turns.allSatisfy(\.hasContent), !hasLangChainMessage(text) else { return nil }
+        guard let turns = turns(in: text), turns.allSatisfy(\.hasContent), !hasLangChainMessage(text) else {
+            return nil
+        }
         return turns.map { turn in
             let texts = turn.parts.flatMap { if case .text(let text) = $0 { text } else { [UInt8]() } }
             return ChatMessage(role: turn.role, content: String(decoding: texts, as: UTF8.self))

@@ -107,7 +107,7 @@ extension VersionService {
         if divided.hasAbandonedTies || divided.hasNearDuplicates {
             notes.append(
                 "Some tasks share a text or a part of one across splits, because keeping them together would leave too "
-                    + "little for training or testing; read the report before you export.")
+                    + "little for training or testing; the version's report lists them.")
         }
         return notes
     }
