@@ -1,14 +1,15 @@
-"""Conditions on a question about each tool call, and the IDs of calls in an export. A model made up the chats."""
+"""Conditions on a question about each tool call, and the layouts of exported chats. A model made up the chats."""
 
 import json
 
 from playwright.sync_api import expect
 
 from support.browser import log_in
-from support.exports import manifest_of
+from support.desk import Team
+from support.exports import LabeledProject, manifest_of
 from support.forms import FormTeam, choice
 from support.gate import sentence
-from support.graded_chats import ONLY_TRAIN, VERDICT, Graded, agent_run, turn
+from support.graded_chats import ONLY_TRAIN, VERDICT, Graded, agent_run, rows_of, turn
 
 CALL = choice("call", title="Is this call right?", labels=["right", "wrong"], each="messages", calls=True)
 RIGHT = ["--keep", "call=right", "--fail-on", "none"]
@@ -97,3 +98,19 @@ def test_string_arguments_give_calls_and_their_results_ids(site, tmp_path):
     results = [message["tool_call_id"] for message in row["messages"] if message["role"] == "tool"]
     assert results == ["call_3", "call_2", "call_1", "call_4"]
     assert "call_1" not in json.dumps(project.rows("chat", tmp_path / "plain", *options))
+
+
+def test_langchain_messages_in_a_comparison_stay_texts(site, tmp_path):
+    def messages(reply: str) -> str:
+        return json.dumps([{"type": "human", "content": "Sky?"}, {"type": "ai", "content": reply}])
+
+    project = Team(site, ["ann"], 0, kind="pairwise", labels=[])
+    row = {"text": "Sky?", "a": messages("Blue"), "b": messages("Red")}
+    project.import_table(json.dumps(row) + "\n", "filename=pairs.jsonl")
+    project.answer("ann", "a")
+    project.call("lead", "POST", f"{project.path}/versions", {"ratios": ONLY_TRAIN})
+    done = LabeledProject(site.data, str(project.id), "").export(
+        "preference", tmp_path / "out", "--fail-on", "none", *site.options)
+    assert done.returncode == 0, done.stderr
+    [pair] = rows_of(tmp_path / "out")
+    assert {pair["chosen"], pair["rejected"]} == {row["a"], row["b"]}

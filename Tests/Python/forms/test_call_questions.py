@@ -113,3 +113,17 @@ def test_template_for_agents_shows_a_tables_tools_as_one_text(site, new_page):
     [project] = [each for each in site.lead.call("GET", "/api/v1/projects")["projects"] if each["name"] == "offered"]
     tools = project["form"]["fields"][1]
     assert (tools["name"], tools["type"], tools.get("list", False)) == ("tools", "text", False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("width, height", [(1280, 720), (390, 700)])
+def test_set_up_scrolls_the_last_question_clear_of_its_fixed_bar(site, new_page, width, height):
+    page = new_page(site.base, viewport={"width": width, "height": height})
+    log_in(page, "lead", "/new")
+    file = {"name": "runs.json", "mimeType": "text/plain", "buffer": json.dumps(otlp(run(1))).encode()}
+    page.locator(".drop:visible input").set_input_files(file)
+    for title in ("Does the whole run pass?", "What went wrong?"):
+        question = page.locator("summary", has_text=title)
+        question.focus()
+        box, bar = question.bounding_box(), page.locator(".launch").bounding_box()
+        assert box["y"] >= 0 and box["y"] + box["height"] <= bar["y"]
