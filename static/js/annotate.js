@@ -9,6 +9,7 @@ import { LateSuggestions } from "./annotate/late-suggestions.js";
 import { NoTaskView } from "./annotate/no-task-view.js";
 import { OutboxView } from "./annotate/outbox-view.js";
 import { Outbox } from "./annotate/outbox.js";
+import { cameForSample, SampleProgress } from "./annotate/sample-progress.js";
 import { MAX_TASKS, TaskQueue } from "./annotate/task-queue.js";
 import { TasksLeft } from "./annotate/tasks-left.js";
 import { TaskView } from "./annotate/task-view.js";
@@ -44,7 +45,9 @@ function start() {
   taskView.onShow = (task) => flags.show(task);
   const noTaskView = new NoTaskView(api, project, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
-  const tasksLeft = new TasksLeft({ api, project, outbox, queue, history });
+  const tasksLeft = cameForSample(project)
+    ? new SampleProgress({ api, project, outbox, queue })
+    : new TasksLeft({ api, project, outbox, queue, history });
   const desk = new Desk({
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });

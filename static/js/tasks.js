@@ -9,7 +9,7 @@ import { Address } from "./tasks/address.js";
 import { formWithDataNames } from "./tasks/data-names.js";
 import { openDownloadDialog } from "./tasks/download-dialog.js";
 import { openLookupDialog } from "./tasks/lookup-dialog.js";
-import { votedQuestions } from "./tasks/questions.js";
+import { splitLabel, votedQuestions } from "./tasks/questions.js";
 import { TasksView } from "./tasks/tasks-view.js";
 import { openViewDialog } from "./tasks/view-dialog.js";
 import { menu } from "./ui/menu.js";
@@ -19,10 +19,7 @@ await openProjectPage("tasks", async (page) => {
   page.project.form = await formWithDataNames(page);
   usePreferencesOf(page.session.user);
   const address = new Address();
-  // A bookmark may be from when the project had only its first question.
-  const label = address.get("label");
-  const [first] = votedQuestions(page.project);
-  if (first && label && !label.includes("/")) address.change({ label: `${first.name}/${label}` }, { replace: true });
+  nameQuestion(address, votedQuestions(page.project));
   const view = new TasksView(page, address);
   page.keepFresh(view);
 
@@ -38,6 +35,15 @@ await openProjectPage("tasks", async (page) => {
     if (!document.querySelector("dialog[open]")) openLookupDialog(page, address, event.dataTransfer.files[0]);
   });
 });
+
+/** A bookmark may be from when the project had only its first question, or may name a label as "safe/yes". */
+function nameQuestion(address, questions) {
+  const label = address.get("label");
+  if (questions.length === 0 || label === "" || address.get("question") !== "") return;
+  const parts = splitLabel(label);
+  const isQualified = parts.label !== "" && questions.some(({ name }) => name === parts.question);
+  address.change({ ...(isQualified ? parts : { question: questions[0].name }), task: address.get("task") }, { replace: true });
+}
 
 function menuEntries(page, address, view) {
   const entry = (key, run) => actionButton(null, t(key), () => page.notice.attempt(async () => run()));

@@ -29,7 +29,8 @@ def test_a_run_is_graded_call_by_call(site, new_page):
     prompt, lines = page.locator(".prompt summary"), page.locator(".call summary")
     expect(prompt).to_have_text("Rules for the delivery desk165 words")
     expect(page.get_by_text("Look up the order").locator("visible=true")).to_have_count(0)
-    expect(lines.locator(".call-outcome")).to_have_text(["3 fields", "14 items", "Error 409", "Booked."])
+    expect(lines.locator(".call-outcome")).to_have_text(
+        ["Returned 3 fields", "Returned 14 items", "Error 409", "Booked."])
 
     press(page, "Alt+u")
     expect(page.locator(".call.current .json-line")).to_have_text(
@@ -142,8 +143,8 @@ def test_nothing_of_an_irregular_run_is_hidden(site, new_page):
     page = open_form(new_page(site.base), "ann", team.id)
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     expect(page.locator(".call summary")).to_contain_text([
-        "clockResult without a call", "shellls <b>", 'count{"to": 150', "waitNo result", "nest1 item",
-        "Result150 items"])
+        "clockResult without a call", "shellls <b>", 'count{"to": 150', "waitNo result", "nestReturned 1 item",
+        "ResultReturned 150 items"])
     for line in page.locator(".chat-fold > summary").all():
         line.click()
     check_look(page, "agent-irregular")

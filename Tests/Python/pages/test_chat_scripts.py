@@ -94,10 +94,11 @@ def test_results_are_paired_with_their_calls():
 
 @pytest.mark.parametrize("is_error, summaries", [
     (False, {
-        '{"a": 1, "a": 2}': "2 fields", "[[1, 2]]": "1 item", "[]": "0 items", " ": "Empty", "255.0": "255.0",
+        '{"a": 1, "a": 2}': "Returned 2 fields", "[[1, 2]]": "Returned 1 item", "[]": "Returned 0 items",
+        " ": "Empty", "255.0": "255.0",
         "12345678901234567890": "12345678901234567890", '"ok"': "ok", "é" * 3000: "6.0 kB",
-        '{"error": null}': "1 field", '{"error": 0.02}': "1 field", '{"code": 404}': "1 field",
-        "Error rate 2": "Error rate 2"}),
+        '{"error": null}': "Returned 1 field", '{"error": 0.02}': "Returned 1 field",
+        '{"code": 404}': "Returned 1 field", "Error rate 2": "Error rate 2"}),
     (True, {
         "Error: no seats": "Error", "KeyError: 'a'": "Error", "Error 409 Conflict": "Error 409",
         "Traceback (most recent call last):\n": "Error", '{"error": "gone", "status": 410}': "Error 410",

@@ -55,6 +55,17 @@ def test_headline_says_what_the_figure_rests_on():
     ]
 
 
+def test_judge_has_no_figure_of_its_own_from_few_verdicts():
+    uncorrected = {"basis": None, "problem": "no_sample", "shares": [share(None)]}
+    few, some, none, small = headings("figureHeadline", [
+        figures(judged=2), figures(judged=30), figures(judged=29, **uncorrected),
+        figures(judged=12, tasks=12, **uncorrected)])
+    assert few[1] == "Very likely between 67% and 77%."
+    assert some[1].endswith("The judge alone says 81%, from the 30 tasks that it has graded.")
+    assert none == ["The judge graded 29 of 4,000 tasks.", "That is too few for a figure."]
+    assert small[0] == "The judge alone passes 81% of 12 tasks."
+
+
 def test_leniency_is_claimed_exactly_where_mcnemar_test_rejects():
     counts = [(lenient, strict) for lenient in range(30) for strict in range(1, 30)] + [(5200, 5000), (5150, 5000)]
     shown = headings("tableHeading", [two_labels(*pair) for pair in counts])

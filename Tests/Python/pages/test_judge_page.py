@@ -96,6 +96,9 @@ def test_judge_is_connected_corrected_changed_and_tested_fairly(site, new_page):
     expect(page.locator("#verdict-table h2")).to_have_text(
         f"The judge matched people on {len(fresh)} of {len(fresh)} chats.")
     expect(page.locator("#judge-summary")).not_to_contain_text("flatters")
+    expect(page.locator("#judge-summary")).to_contain_text("Few or none of the kept ones would be bad")
+    expect(page.locator("#judge-versions")).to_contain_text("compared with people on different tasks")
+    expect(page.get_by_role("combobox", name="Model").locator(":checked")).to_have_text("grader, version 2")
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
 import { figuresOf, labelFigures } from "./amounts.js";
 
-/** @typedef {{open: number, settled: number, contested: number}} TaskCounts */
+/** @typedef {{open: number, settled: number, contested: number, discarded?: number}} TaskCounts */
 
 /** The choice of how many tasks a model labels, and with which labels. */
 export class Takeover {

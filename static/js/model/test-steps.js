@@ -10,6 +10,9 @@ import { busyButton } from "../ui/row-action.js";
  * @typedef {import("./takeover.js").TaskCounts} TaskCounts
  */
 
+/** The query with which the labeling screen counts down the sample. */
+export const FOR_SAMPLE = { for: "sample" };
+
 /**
  * Shows the steps, or hides them. Each is rendered alone, so that progress replaces no button while somebody presses it.
  *
@@ -50,16 +53,16 @@ export function sampleStep(project, { sample, others_per_task: othersPerTask }, 
       element("a", { class: "button quiet", href: pageURL(project, "tasks", { tasks: undecided.join(",") }) }, t("sample.show"));
     return [
       progressStep(t("sample.step", { count: tasks }), { value: settled, max: tasks || 1 }, remarks.filter(Boolean).join(" ")),
-      open + contested > 0 && flexRow(labelingLinks(project, sample, "button primary"), toggle, list),
+      open + contested > 0 && flexRow(labelingLinks(project, sample, "button primary", FOR_SAMPLE), toggle, list),
     ];
   };
   return { value: sample, render };
 }
 
-/** @type {(project: any, tasks: TaskCounts, className: string) => unknown[]} to the tasks that wait for people */
-export function labelingLinks(project, { open, contested }, className) {
+/** @type {(project: any, tasks: TaskCounts, className: string, query?: Record<string, string>) => unknown[]} to the tasks that wait for people */
+export function labelingLinks(project, { open, contested }, className, query = {}) {
   const label = open > 0 && mayOpen(project, "annotate") &&
-    element("a", { class: className, href: pageURL(project, "annotate") }, t("sample.label"));
+    element("a", { class: className, href: pageURL(project, "annotate", query) }, t("sample.label"));
   const review = contested > 0 && mayOpen(project, "review") && element(
     "a",
     { class: label ? className.replace("primary", "") : className, href: pageURL(project, "review", { show: "contested" }) },

@@ -4,6 +4,7 @@ import { totalOf } from "../charts/progress-bar.js";
 import { element } from "../dom.js";
 import { mayOpen, pageURL } from "../frame/project-nav.js";
 import { t } from "../i18n/messages.js";
+import { gradesChats } from "../model/judge/subject.js";
 import { mayUseWhisper } from "../model/protocols.js";
 import { ALONE, quorumButton } from "../projects/quorums.js";
 import { line } from "../ui/section.js";
@@ -18,6 +19,7 @@ const TO_FLAGS = { page: "review", query: { show: "flags" } };
  * @typedef {object} Step
  * @property {string} name selects its messages
  * @property {string} page where to take the step
+ * @property {string} [action] selects the text of its link, if the page's usual one does not fit
  * @property {object} [query] for its address
  * @property {object} [values] for the messages
  */
@@ -30,13 +32,16 @@ export function nextSteps(project, state) {
   const others = [
     tasks.contested > 0 && { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } },
     state.flags > 0 && first.name !== "withheld" && { name: "flags", ...TO_FLAGS, values: { count: state.flags } },
+    state.hasJudge && { name: "judge-result", page: "model", action: "judge-result" },
     tasks.settled > 0 && mayExport && { name: "download", page: "export" },
-    modelStep(project, state),
+    !state.hasJudge && modelStep(project, state),
   ];
   return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
 }
 
 function modelStep(project, { timeline: { tasks, model_labels: modelLabels }, model }) {
+  // A judge needs no labels to start from.
+  if (gradesChats(project)) return tasks.open > 0 && { name: "judge", page: "model" };
   if (!mayUseWhisper(project)) {
     return tasks.open > 0 && tasks.settled > 0 && modelLabels === 0 && { name: "model", page: "model" };
   }
@@ -93,13 +98,13 @@ function lackOfPeople(project, { workers, stuck_tasks: stuck }, allocations) {
 }
 
 /** @param {Step} step */
-export function renderNextStep({ api, project, may }, { name, page, query, values }) {
+export function renderNextStep({ api, project, may }, { name, page, query, values, action = page === "review" ? query.show : page }) {
   const kind = name === "many-stuck" ? "stuck" : name;
   const link = { class: "button small", href: pageURL(project, page, query) };
-  const action = t(name === "label" ? "start.label" : `progress.next.action.${page === "review" ? query.show : page}`);
+  const text = t(name === "label" ? "start.label" : `progress.next.action.${action}`);
   const mayWorkAlone = ["invite", "too-few"].includes(name) && project.policy !== ALONE && may("curate");
   return line(t(`progress.next.${name}.title`, values), t(`progress.next.${kind}.text`, values), [
-    mayOpen(project, page) && element("a", link, action),
+    mayOpen(project, page) && element("a", link, text),
     mayWorkAlone && quorumButton(api, project, ALONE, t("quorum.alone")),
   ]);
 }

@@ -150,8 +150,9 @@ export class TasksView {
     const { project, may } = this.#page;
     if (this.#address.isFiltered || this.#address.get("after") !== "") {
       const clear = actionButton("button", t("tasks.clear"), () => this.#address.clearFilter());
-      const { verdict, reveal } = this.#address.filter;
-      return emptyState(t("tasks.empty.filtered"), t(verdict && !reveal ? "tasks.empty.verdict" : "tasks.empty.widen"), clear);
+      const { verdict, reveal, label } = this.#address.filter;
+      // Only settled tasks have a label, so showing answers would find no more of those.
+      return emptyState(t("tasks.empty.filtered"), t(verdict && !reveal && !label ? "tasks.empty.verdict" : "tasks.empty.widen"), clear);
     }
     if (!may("curate")) return emptyState(t("tasks.empty.title"), t("tasks.empty.wait"));
     const add = element("a", { class: "button primary", href: pageURL(project, "sources") }, t("tasks.empty.add"));

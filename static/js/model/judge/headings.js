@@ -19,10 +19,11 @@ export function figureHeadline(subject, figures) {
   const sentence = (/** @type {string} */ key, /** @type {number} */ figure, /** @type {number} */ tasks) =>
     t(key, { figure: subject.format(figure), tasks: subject.counted(tasks), name: subject.name });
   if (value === null) {
+    if (judge === null && figures.judged > 0) return [t("judge.basis.graded-some", { judged: figures.judged, tasks: subject.counted(figures.tasks) }), t("judge.few-verdicts")];
     const reason = t(`judge.uncorrected.${figures.problem?.replaceAll("_", "-") ?? "too-few-labels"}`);
     return [judge === null ? t("judge.no-verdicts") : sentence(`judge.own.${subject.wording}`, judge, figures.judged), reason];
   }
-  const alone = judge === null ? "" : t("judge.alone", { figure: subject.format(judge) });
+  const alone = judge === null ? "" : sentence(figures.judged < figures.tasks ? "judge.alone.some" : "judge.alone", judge, figures.judged);
   if (figures.basis === "all_labeled" && (interval === null || interval.low === interval.high)) {
     return [sentence(`judge.exact.${subject.wording}`, value, figures.tasks), `${t("judge.all-labeled")} ${alone}`.trim()];
   }

@@ -56,9 +56,20 @@ export class JudgeActions {
     showToast(t("judge.sample-grown"), { undo: () => draw({ share: earlier, comes_first: cameFirst }) });
   }
 
-  /** Draws single tasks, because a few large groups may be why the old sample does not stand for the project. */
-  async replaceSample() {
-    if (!(await confirmed(t("sample.remove-title"), [t("sample.remove-text")], t("judge.draw-new")))) return;
+  /**
+   * Draws single tasks, because a few large groups may be why the old sample does not stand for the project.
+   *
+   * @type {(subject: import("./subject.js").Subject, counts: import("../takeover.js").TaskCounts) => Promise<void>}
+   */
+  async replaceSample(subject, counts) {
+    const plan = plannedSample(counts);
+    if (plan === null) return;
+    const labeled = Math.round(plan.share * counts.settled);
+    const effects = [
+      t("judge.draw-new.effect", { tasks: subject.counted(plan.tasks) }),
+      t(labeled > 0 ? "judge.draw-new.some-labeled" : "judge.draw-new.none-labeled", { labeled, rest: plan.tasks - labeled }),
+    ];
+    if (!(await confirmed(t("judge.draw-new.title"), effects, t("judge.draw-new")))) return;
     await this.#change(async (api, path) => {
       await api.delete(`${path}/sample`);
       await this.#prepareTest({ unit: "task" });

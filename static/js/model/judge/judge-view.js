@@ -82,10 +82,10 @@ export class JudgeView {
   }
 
   /** @type {(judged: Judged, subject: Subject) => unknown[]} */
-  #pickers({ figures, form, models }, subject) {
+  #pickers({ figures, form, models, versions }, subject) {
     const questions = gradedQuestions({ form }).map((question) => [question.name, questionTitle(form, question)]);
     return [
-      this.#picker("model", models.map(named), figures.model),
+      this.#picker("model", models.map((model) => [model, modelName(model, versions)]), figures.model),
       this.#picker("question", questions, figures.question),
       subject.kind !== "comparison" && this.#picker("answer", figures.answers.map(named), subject.answer),
     ];
@@ -106,3 +106,9 @@ export class JudgeView {
 
 /** @param {string} value */
 const named = (value) => [value, value];
+
+/** @type {(model: string, versions: any[]) => string} a version is named as in the table of versions */
+function modelName(model, versions) {
+  const version = versions.find((each) => each.model === model);
+  return version ? t("judge.version.of", { number: version.number, judge: version.judge }) : model;
+}

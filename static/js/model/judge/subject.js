@@ -13,6 +13,8 @@ import { winnerName } from "../../tasks/data-names.js";
  */
 
 const GRADED_KINDS = ["classification", "rating", "pairwise"];
+/** The judge's own figure from fewer verdicts would mislead, unless it has graded every task. */
+const MIN_VERDICTS = 30;
 
 /** @type {(project: {form: Form}) => any[]} the questions that have a corrected figure */
 export function gradedQuestions({ form }) {
@@ -24,6 +26,11 @@ export function gradedQuestions({ form }) {
 /** @param {Form} form */
 export function holdsChats({ fields }) {
   return fields.some(({ type }) => type === "chat");
+}
+
+/** @param {{form: Form}} project */
+export function gradesChats(project) {
+  return holdsChats(project.form) && gradedQuestions(project).length > 0;
 }
 
 /** @type {(form: Form, count: number) => string} such as "4,000 chats" */
@@ -82,9 +89,10 @@ export class Subject {
   }
 
   /** @type {(figures: any) => Figure} of all tasks, or of a slice */
-  figureOf({ shares, mean, win_rate: winRate }) {
+  figureOf({ shares, mean, win_rate: winRate, judged, tasks }) {
     const share = shares.find((/** @type {any} */ { answer }) => answer === this.answer);
-    return { label: share, rating: mean, comparison: winRate }[this.kind] ?? { corrected: { value: null, interval: null }, judge: null };
+    const figure = { label: share, rating: mean, comparison: winRate }[this.kind] ?? { corrected: { value: null, interval: null }, judge: null };
+    return judged < Math.min(MIN_VERDICTS, tasks) ? { ...figure, judge: null } : figure;
   }
 
   /** @param {number} value */

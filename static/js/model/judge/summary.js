@@ -8,8 +8,8 @@ import { noticeBox } from "../../ui/notice.js";
 import { busyButton } from "../../ui/row-action.js";
 import { line } from "../../ui/section.js";
 import { gapList } from "../sample-gaps.js";
-import { labelingLinks } from "../test-steps.js";
-import { hasGroups } from "./headings.js";
+import { FOR_SAMPLE, labelingLinks } from "../test-steps.js";
+import { basisText } from "./basis.js";
 import { needsNewSample } from "./judge-standing.js";
 import { MAX_SHARE, plannedSample } from "./sample-plan.js";
 
@@ -36,7 +36,7 @@ export function summaryParts(summary) {
   const lines = [keepLine, gradingLine, labelingLine].map((build) => build(summary)).filter(Boolean);
   const basis = tightStack(
     hasChart && largeRangeChart(figure, subject.limits, (value) => subject.format(value)),
-    element("p", { class: "caption" }, basisSentences(summary).filter(Boolean).join(" ")),
+    element("p", { class: "caption" }, basisText(summary)),
   );
   return [
     flatteryNotice(summary),
@@ -48,32 +48,15 @@ export function summaryParts(summary) {
 }
 
 /** @param {Summary} summary */
-function basisSentences({ subject, figures }) {
-  const { tasks, judged, sample, basis } = figures;
-  const graded = t(judged < tasks ? "judge.basis.graded-some" : "judge.basis.graded-all", { judged, tasks: subject.counted(tasks) });
-  if (basis === null) return [graded];
-  return [
-    graded,
-    basis === "sample" && t("judge.basis.sample", { labeled: sample.labeled }),
-    basis === "sample" && !figures.uses_judge && t("judge.basis.people-only"),
-    hasGroups(figures) && t("judge.basis.groups", { groups: sample.groups }),
-    basis === "sample" && sample.lost > 0 && t("judge.basis.unlabeled", { tasks: subject.counted(sample.lost) }),
-    basis === "sample" && sample.revised > 0 && t("judge.basis.revised", { tasks: subject.counted(sample.revised) }),
-    subject.kind === "comparison" && t("judge.basis.ties"),
-    figures.uses_newer_labels && t("judge.basis.fair"),
-    figures.may_know_labels && t("judge.basis.may-know"),
-  ];
-}
-
-/** @param {Summary} summary */
-function flatteryNotice({ figures: { flatters, fair_test: test }, sample, actions }) {
+function flatteryNotice({ figures: { flatters, fair_test: test }, subject, sample, counts, actions }) {
   if (!flatters) return null;
   const isDrawn = sample?.is_complete === false;
   const remedy = isDrawn ? "drawn" : test ? "draw" : "add";
   const draw = remedy === "draw" && actions &&
     busyButton("button small", t("judge.fair.label", { count: test.labels }), () => actions.enlargeSample(sample, test.share));
   const text = element("p", {}, element("b", {}, t("judge.flatters")), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
-  const replace = remedy === "add" && sample && actions && busyButton("button small", t("judge.draw-new"), () => actions.replaceSample());
+  const replace = remedy === "add" && sample && plannedSample(counts) && actions &&
+    busyButton("button small", t("judge.draw-new"), () => actions.replaceSample(subject, counts));
   return noticeBox("warn", null, text, draw || replace);
 }
 
@@ -84,17 +67,24 @@ function prefillNotice({ project, actions }) {
 }
 
 /** @param {Summary} summary */
-function keepLine({ project, subject, figures }) {
+function keepLine({ project, subject, figures, sample }) {
   const kept = figures.kept.find((/** @type {any} */ { answer }) => answer === subject.answer);
   if (figures.basis === null || subject.kind === "comparison" || !(kept?.rows > 0)) return null;
   const href = pageURL(project, "export", { keep: `${figures.question}=${kept.answer}`, judge: figures.model });
-  const values = { bad: kept.bad, max: kept.max_bad, missed: kept.good_left_out };
-  const risk = t(kept.answer === subject.goodAnswer ? "judge.keep.bad" : "judge.keep.wrong", values);
+  const risk = kept.max_bad === null ? t("judge.keep.unbounded") : figures.basis === "all_labeled" ? t("judge.keep.by-people") : riskOf(kept, subject);
+  const waiting = sample ? sample.open + sample.contested : 0;
   return line(
     t("judge.keep", { tasks: subject.counted(kept.rows), name: subject.name }),
-    kept.max_bad === null ? t("judge.keep.unbounded") : figures.basis === "all_labeled" ? t("judge.keep.by-people") : risk,
-    element("a", { class: "button small primary", href }, t("judge.keep.export")),
+    waiting > 0 ? `${t("judge.keep.waiting", { count: waiting })} ${risk}` : risk,
+    element("a", { class: waiting > 0 ? "button small" : "button small primary", href }, t("judge.keep.export")),
   );
+}
+
+/** @type {(kept: any, subject: Summary["subject"]) => string} */
+function riskOf({ answer, bad, max_bad: max, good_left_out: missed }, { goodAnswer }) {
+  const kind = answer === goodAnswer ? "bad" : "wrong";
+  const wrong = t(bad === 0 ? `judge.keep.${kind}.none` : `judge.keep.${kind}`, { bad, max });
+  return missed > 0 ? `${wrong} ${t("judge.keep.missed", { missed })}` : wrong;
 }
 
 /** @param {Summary} summary */
@@ -109,8 +99,9 @@ function gradingLine({ subject, figures: { tasks, judged }, actions, mayGrade, i
 function labelingLine(summary) {
   const { project, subject, figures, sample, actions } = summary;
   if (sample?.is_complete === false && !needsNewSample(figures)) {
-    const rest = subject.counted(sample.open + sample.contested);
-    return line(t("judge.finish-sample"), t("judge.finish-sample.rest", { tasks: rest }), labelingLinks(project, sample, "button small"));
+    const rest = sample.open + sample.contested;
+    const progress = t("judge.finish-sample.rest", { done: sample.settled, tasks: subject.counted(sample.settled + rest), rest });
+    return line(t("judge.finish-sample"), progress, labelingLinks(project, sample, "button small primary", FOR_SAMPLE));
   }
   if (figures.basis === null) return sampleRemedy(summary);
   const { narrowing } = figures;
@@ -144,7 +135,7 @@ function sampleRemedy({ project, subject, figures, sample, counts, actions }) {
   if (plan && !hasExcluded) {
     const text = t("judge.draw.effect", { tasks: subject.counted(plan.tasks) });
     if (sample === null) return line(t("judge.draw"), text, button(t("sample.draw"), () => actions?.startTest()));
-    if (needsNewSample(figures)) return line(t("judge.draw"), text, button(t("judge.draw-new"), () => actions?.replaceSample()));
+    if (needsNewSample(figures)) return line(t("judge.draw"), text, button(t("judge.draw-new"), () => actions?.replaceSample(subject, counts)));
     const share = Math.min(MAX_SHARE, Math.max(plan.share, 2 * sample.share));
     if (share > sample.share) return line(t("judge.enlarge"), t("judge.enlarge.effect"), button(t("judge.enlarge.draw"), () => actions?.enlargeSample(sample, share)));
   }

@@ -46,7 +46,16 @@ export class VerdictTable {
       this.#latestRequest++;
     }
     this.#showCells(subject, figures);
-    if (this.#opened === null) this.#invite(subject, figures);
+    if (this.#opened !== null) return;
+    const earlier = this.#earlierCell(figures);
+    if (earlier) this.#open(subject, figures, earlier);
+    else this.#invite(subject, figures);
+  }
+
+  /** @type {(figures: {table: Cell[]}) => Cell | undefined} the one that was open before the reader left and came back */
+  #earlierCell({ table: cells }) {
+    const { source, label, verdict } = history.state?.cell ?? {};
+    return cells.find((cell) => source === this.#source && cell.label === label && cell.verdict === verdict);
   }
 
   /** @type {(subject: Subject, figures: any) => void} */
@@ -79,6 +88,7 @@ export class VerdictTable {
   async #open(subject, figures, cell) {
     const request = ++this.#latestRequest;
     this.#opened = cell;
+    history.replaceState({ ...history.state, cell: { ...cell, source: this.#source } }, "");
     this.#showCells(subject, figures);
     const notice = new Notice();
     this.#cases.replaceChildren(notice.element);

@@ -42,7 +42,15 @@ export function versionSection(state) {
   const headers = [...["name", "made", "change", "matched"].map((name) => t(`judge.version.column.${name}`)), t("judge.column.judge"), actionsHeader()];
   const title = element("div", {}, element("h2", {}, t("judge.versions")), element("p", { class: "note muted" }, t("judge.versions.hint")));
   const change = judge && actions && actionButton("button small", t("judge.change"), () => changeInstructions(judge.prompt, state));
-  return [element("div", { class: "row heading" }, title, change), table(t("judge.versions"), headers, rows, [3, 4, 5])];
+  return [element("div", { class: "row heading" }, title, change), table(t("judge.versions"), headers, rows, [3, 4, 5]), comparisonHint(versions)];
+}
+
+/** @type {(versions: any[]) => HTMLElement | null} null if all versions were compared with people on the same tasks */
+function comparisonHint(versions) {
+  const measured = versions.map(({ figures }) => figures).filter((figures) => figures?.compared > 0);
+  if (new Set(measured.map(({ compared, uses_newer_labels: usesNewer }) => `${compared} ${usesNewer}`)).size < 2) return null;
+  const reason = measured.some((figures) => figures.uses_newer_labels) && [" ", t("judge.versions.newer-labels")];
+  return element("p", { class: "hint" }, t("judge.versions.other-tasks"), reason);
 }
 
 /** @type {(name: string, version: any, state: Versions) => void} */
