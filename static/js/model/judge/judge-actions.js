@@ -64,10 +64,10 @@ export class JudgeActions {
   async replaceSample(subject, counts) {
     const plan = plannedSample(counts);
     if (plan === null) return;
-    const labeled = Math.round(plan.share * counts.settled);
+    const { tasks, labeled } = plan;
     const effects = [
-      t("judge.draw-new.effect", { tasks: subject.counted(plan.tasks) }),
-      t(labeled > 0 ? "judge.draw-new.some-labeled" : "judge.draw-new.none-labeled", { labeled, rest: plan.tasks - labeled }),
+      t("judge.draw-new.effect", { tasks: subject.counted(tasks) }),
+      t(labeled > 0 ? "judge.draw-new.some-labeled" : "judge.draw-new.none-labeled", { labeled, rest: tasks - labeled }),
     ];
     if (!(await confirmed(t("judge.draw-new.title"), effects, t("judge.draw-new")))) return;
     await this.#change(async (api, path) => {

@@ -11,7 +11,7 @@ import { gapList } from "../sample-gaps.js";
 import { FOR_SAMPLE, labelingLinks } from "../test-steps.js";
 import { basisText } from "./basis.js";
 import { needsNewSample } from "./judge-standing.js";
-import { MAX_SHARE, plannedSample } from "./sample-plan.js";
+import { MAX_SHARE, MIN_LABELS, plannedSample } from "./sample-plan.js";
 
 /**
  * @typedef {object} Summary
@@ -55,7 +55,8 @@ function flatteryNotice({ figures: { flatters, fair_test: test }, subject, sampl
   const draw = remedy === "draw" && actions &&
     busyButton("button small", t("judge.fair.label", { count: test.labels }), () => actions.enlargeSample(sample, test.share));
   const text = element("p", {}, element("b", {}, t("judge.flatters")), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
-  const replace = remedy === "add" && sample && plannedSample(counts) && actions &&
+  const plan = plannedSample(counts);
+  const replace = remedy === "add" && sample && plan && plan.tasks - plan.labeled >= MIN_LABELS && actions &&
     busyButton("button small", t("judge.draw-new"), () => actions.replaceSample(subject, counts));
   return noticeBox("warn", null, text, draw || replace);
 }
@@ -75,7 +76,7 @@ function keepLine({ project, subject, figures, sample }) {
   const waiting = sample ? sample.open + sample.contested : 0;
   return line(
     t("judge.keep", { tasks: subject.counted(kept.rows), name: subject.name }),
-    waiting > 0 ? `${t("judge.keep.waiting", { count: waiting })} ${risk}` : risk,
+    waiting > 0 ? `${risk} ${t("judge.keep.waiting", { count: waiting })}` : risk,
     element("a", { class: waiting > 0 ? "button small" : "button small primary", href }, t("judge.keep.export")),
   );
 }
