@@ -99,6 +99,10 @@ def test_judge_is_connected_corrected_changed_and_tested_fairly(site, new_page):
     expect(page.locator("#judge-summary")).to_contain_text("Few or none of the kept ones would be bad")
     expect(page.locator("#judge-versions")).to_contain_text("compared with people on different tasks")
     expect(page.get_by_role("combobox", name="Model").locator(":checked")).to_have_text("grader, version 2")
+    page.locator(".matrix button:enabled").first.click()
+    page.locator(".cases tbody tr a").first.click()
+    expect(page.locator("#panel")).to_contain_text("grader, version 2")
+    expect(page.locator("main")).not_to_contain_text("grader#2")
 
 
 @pytest.mark.slow

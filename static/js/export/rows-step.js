@@ -1,5 +1,6 @@
 import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { select } from "../ui/field.js";
 import {
   conditionTitle, describeTest, elementOf, likelyCondition, mainFilter, parseCondition, spellCondition, testsFor,
@@ -70,7 +71,7 @@ export class RowsStep {
     byId("judge-choice").hidden = isEarlier || (models.length === 0 && judge === null);
     this.#useJudge.checked = judge !== null;
     renderIfChanged(byId("judge-name"), [models, judge], () => judge !== null && models.join() !== judge &&
-      picker(t("export.keep.judge-name"), models, judge, String, (name) => this.#chooseJudge(name)));
+      picker(t("export.keep.judge-name"), models, judge, modelTitle, (name) => this.#chooseJudge(name)));
   }
 
   /** @param {boolean} isForChats */

@@ -5,6 +5,7 @@ import { busyButton } from "../ui/row-action.js";
 import { showSection } from "../ui/section.js";
 import { verdict } from "../ui/status.js";
 import { table } from "../ui/table.js";
+import { modelTitle } from "./model-names.js";
 import { explainProblem } from "./problem.js";
 
 const PAGE_SIZE = 25;
@@ -67,7 +68,7 @@ function row(run, currency) {
   const time = formatDateTime(run.created_at);
   return [
     element("span", { class: "nowrap" }, run.automatic ? t("model.runs.automatic", { time }) : time),
-    element("bdi", { class: "nowrap" }, run.model ?? "–"),
+    element("bdi", { class: "nowrap" }, modelTitle(run.model ?? "–")),
     state(run),
     ...[run.predicted, run.empty, run.failed].map(formatCount),
     ...(currency ? [formatMoney(run.usage.cost, currency)] : []),

@@ -1,6 +1,7 @@
 // What a model's runs add up to. Runs are always listed newest first.
 
 import { isActive } from "../versions/verdict.js";
+import { withoutVersion } from "./model-names.js";
 
 /**
  * @typedef {object} Standing
@@ -45,6 +46,6 @@ function reachedItsMax(run) {
 
 /** Without a version in the settings, the model's server may have named one. New instructions add a number. */
 function isBy({ name, version }, run) {
-  const model = run.model.replace(/#\d+$/, "");
+  const model = withoutVersion(run.model);
   return version === null ? model === name || model.startsWith(`${name}@`) : model === `${name}@${version}`;
 }

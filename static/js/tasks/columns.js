@@ -6,6 +6,7 @@ import { element } from "../dom.js";
 import { gistOf, textOf, titleOf } from "../fields/values.js";
 import { formatDateTime } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { saidInOneLine } from "../ui/said.js";
 import { taskState, voteDots } from "../ui/status.js";
 import { personName } from "./conditions.js";
@@ -71,7 +72,7 @@ export function comparedColumns(project, { show_model: model, show_annotator: pe
     return { id, title, order: null, cell: (row) => compared(project, row, field, title) };
   };
   return [
-    model && column("suggestion", t("tasks.column.suggestion", { name: model }), "prediction"),
+    model && column("suggestion", t("tasks.column.suggestion", { name: modelTitle(model) }), "prediction"),
     person && column("answer", t("tasks.column.answer", { name: personName(annotators, person) }), "answer"),
   ].filter(Boolean);
 }

@@ -1,5 +1,6 @@
 import { formatDate, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 
 export const COMPARISONS = ["equals", "contains", "min", "max"];
 
@@ -27,10 +28,10 @@ export function furtherConditions({ columns = [], ...filter }, people) {
     flagged: (isFlagged) => t(isFlagged ? "tasks.flagged" : "tasks.not-flagged"),
     skipped: (isSkipped) => t(isSkipped ? "tasks.skipped" : "tasks.not-skipped"),
     omits_marks: (omits) => t(omits ? "tasks.omits-marks" : "tasks.omits-no-marks"),
-    differs_from_model: (value) => t("tasks.chip.differs-from-model", { value }),
+    differs_from_model: (value) => t("tasks.chip.differs-from-model", { value: modelTitle(value) }),
     differs_from_annotator: (id) => t("tasks.chip.differs-from-annotator", { value: personName(people, id) }),
     sample: (isSampled) => t(isSampled ? "tasks.in-sample" : "tasks.not-in-sample"),
-    counted_for_model: (value) => t("tasks.chip.counted-for-model", { value }),
+    counted_for_model: (value) => t("tasks.chip.counted-for-model", { value: modelTitle(value) }),
     tasks: (ids) => t("tasks.chip.tasks", { count: ids.length }),
   };
   const own = Object.keys(texts).filter((key) => key in filter)

@@ -1,5 +1,6 @@
 import { actionButton, columns, element, stack } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { field, select } from "../ui/field.js";
 import { openFormDialog } from "../ui/form-dialog.js";
 import { COMPARISONS } from "./conditions.js";
@@ -77,7 +78,7 @@ export function openFilterDialog(address, choices, picks, form) {
  */
 export function comparedFields(purpose, address, { models, annotators }) {
   const lists = {
-    model: models.map((name) => [name, name]),
+    model: models.map((name) => [name, modelTitle(name)]),
     annotator: annotators.map(({ id, name }) => [String(id), name]),
   };
   const fields = Object.entries(lists).flatMap(([kind, options]) => {

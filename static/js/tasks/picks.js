@@ -4,6 +4,7 @@ import { questionAsProject } from "../answers/forms.js";
 import { labelChoices } from "../answers/kinds.js";
 import { withinSentence } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { winnerText } from "./data-names.js";
 import { questionTitle, splitLabel, votedQuestions } from "./questions.js";
 
@@ -19,7 +20,7 @@ import { questionTitle, splitLabel, votedQuestions } from "./questions.js";
 /** @type {(project: any, address: any, choices: {sources: Option[], annotators: Option[], models: string[]}) => Pick[]} */
 export function picksOf(project, address, { sources, annotators, models }) {
   const labels = labelsOf(project);
-  const judges = { model: models.map((name) => ({ id: name, name })), verdict: models.length > 0 ? labels : [] };
+  const judges = { model: models.map((name) => ({ id: name, name: modelTitle(name) })), verdict: models.length > 0 ? labels : [] };
   const lists = { label: labels, source: sources, annotator: annotators, ...judges };
   return Object.entries(lists).flatMap(([name, list]) => {
     const isQualified = ["label", "verdict"].includes(name) && project.kind === "form";

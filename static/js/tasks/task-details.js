@@ -8,6 +8,7 @@ import { actionButton, element, flexRow, stack, tightStack } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount, formatDateTime, formatList, formatSeconds } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { correctLabel } from "../review/correct-label.js";
 import { labelHistory } from "../review/label-history.js";
 import { said } from "../ui/said.js";
@@ -35,7 +36,7 @@ export function modelVerdict(project, { prediction, chunk }) {
   if (!prediction?.model) return null;
   const text = element("div", { class: "whole-answer" }, said(shortText(project, prediction.label, chunk), { tag: "p" }));
   const reason = prediction.reason && said(prediction.reason, { tag: "p" });
-  return section(t("tasks.panel.verdict", { name: prediction.model }), [text, reason]);
+  return section(t("tasks.panel.verdict", { name: modelTitle(prediction.model) }), [text, reason]);
 }
 
 /** Says what opening the answers costs, before they are opened. */
