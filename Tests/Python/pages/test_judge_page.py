@@ -191,3 +191,25 @@ def test_many_labels_ratings_and_comparisons_have_their_own_figures(site, new_pa
     expect(page.locator("h1")).to_contain_text("“old” wins about")
     page.reload()
     expect(page.locator("h1")).to_contain_text("“old” wins about")
+
+
+@pytest.mark.slow
+def test_new_sample_is_offered_only_if_it_can_give_a_fair_test(site, new_page):
+    project = ChatProject(site, 200)
+    page = open_page(new_page, project)
+    summary, draw = page.locator("#judge-summary"), page.get_by_role("button", name="Draw a new sample")
+    with ModelServer(judge_of(project.chats)) as server:
+        start_grading(page, server.url)
+        expect(page.locator("#model-step")).to_contain_text("The judge has graded every task.")
+        drawn = project.unlabeled_sample()
+        project.label(drawn)
+        page.reload()
+        press(page, "Change the instructions")
+        page.get_by_role("dialog").get_by_label("Instructions").fill(STRICT_RULE)
+        press(page, "Save and grade again")
+        expect(draw).to_be_visible()
+        expect(summary).to_contain_text("The judge graded all 200 chats.")
+    project.label([chat for chat in project.chats if chat not in drawn][20:])
+    page.reload()
+    expect(summary).to_contain_text("A fair test needs a new random sample")
+    expect(draw).to_have_count(0)

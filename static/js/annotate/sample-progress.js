@@ -57,8 +57,9 @@ export class SampleProgress {
   #show({ open, settled, contested, undecided, comes_first: comesFirst }) {
     Object.assign(byId("own-progress"), { hidden: false, max: open + contested + settled || 1, value: contested + settled });
     Object.assign(byId("tasks-left"), { hidden: false, textContent: t("desk.sample.left", { count: open }) });
+    const heldTasks = this.#parts.queue.tasks.map((/** @type {any} */ { task }) => task.id);
     // The sample lists its undecided tasks only while they are few.
-    const holdsDrawnTask = undecided.length < open + contested || this.#parts.queue.tasks.some(({ task }) => undecided.includes(task.id));
+    const holdsDrawnTask = undecided.length < open + contested || heldTasks.some((id) => undecided.includes(id));
     this.#hasHeldDrawnTask ||= holdsDrawnTask;
     const isPastEnd = comesFirst && this.#hasHeldDrawnTask && !holdsDrawnTask;
     const state = open + contested === 0 ? "done" : open === 0 || isPastEnd ? "rest" : null;
