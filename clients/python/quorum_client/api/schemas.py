@@ -844,6 +844,7 @@ class FairTest(TypedDict):
 
 
 class FigureSample(TypedDict):
+    begun: int
     drawn: int
     groups: int
     labeled: int
