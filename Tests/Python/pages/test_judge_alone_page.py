@@ -106,7 +106,7 @@ def test_numbers_of_an_unfinished_sample_add_up(site, new_page):
     assert faults_of(page) == []
 
     served = project.call("POST", "assignments?take=10")
-    site.lead.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/skip")
+    site.lead.call("DELETE", f"/api/v1/assignments/{served['assignment']['id']}")
     page.reload()
     expect(summary).to_contain_text("allows for 1 drawn task that is begun, skipped or contested")
 
