@@ -137,7 +137,7 @@ extension VersionStore {
                 SELECT ordinal, task, answer_key FROM version_example
                 WHERE version = $1 AND ordinal >= $2 AND ordinal < $3 AND is_verdict = 1
                 """, version, ordinals.lowerBound, ordinals.upperBound
-            ).decodeAll { (row) throws(StoreError) in try row.decode(Int.self, TaskID.self, String.self) }
+            ).map { (row) throws(StoreError) in try row.decode(Int.self, TaskID.self, String.self) }
             let emptyLists = try db.emptyLists(of: rows.map(\.1), in: form)
             return rows.reduce(into: [Int: String]()) { verdicts, row in
                 let (ordinal, task, key) = row
