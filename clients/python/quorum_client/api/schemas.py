@@ -2453,12 +2453,14 @@ class VersionPreviewKept(TypedDict):
 class VersionPreview(TypedDict):
     comparison: VersionPreviewComparison | None
     examples: int
+    held_out_sample: int
     is_frozen: bool
     kept: VersionPreviewKept | None
     name: str
     omitted_model_labels: int
     splits: dict[str, int]
     unjudged: int
+    waiting_in_sample: int
     withheld: int
 
 
