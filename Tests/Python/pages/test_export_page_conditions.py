@@ -115,6 +115,7 @@ def test_report_of_a_filtered_export_says_its_rows_and_keeps_the_judge(site, new
 
     page.locator("#card-status").get_by_role("link", name="Read the report").click()
     expect(page.locator("#status")).to_contain_text("This report is about all 86 rows of v1")
+    expect(page.locator("#report")).to_contain_text("Validation and test are not a random sample")
     counts = page.locator("#report").get_by_text("checks passed").all_text_contents()
     assert len(counts) == 2 and counts[0] == counts[1]
     graded.import_rows([{"prompt": "One more?", "response": "Yes.", "verdict": "pass"}], "&as=annotations&author=ann")
