@@ -9,7 +9,7 @@ package struct SpeechActivity: Sendable, Hashable {
     /// The seconds that a character can take to say.
     private static let possiblePace = 0.025...0.5
 
-    let bounds: ClosedRange<Double>
+    package let bounds: ClosedRange<Double>
     /// Where the chunker heard no speech, in order. This includes music and noise.
     private let pauses: [Range<Double>]
     /// Where the waveform is quiet, in order.
@@ -43,7 +43,13 @@ package struct SpeechActivity: Sendable, Hashable {
             silences: placed.flatMap(\.silences))
     }
 
-    package var speechSeconds: Double { pauses.gaps(in: bounds).seconds }
+    /// Where the chunker heard speech, in order.
+    package var speech: [Range<Double>] { pauses.gaps(in: bounds) }
+
+    package var speechSeconds: Double { speech.seconds }
+
+    /// Where the waveform is not quiet, in order. This includes music and noise.
+    package var sounds: [Range<Double>] { silences.gaps(in: bounds) }
 
     package func moved(by seconds: Double) -> SpeechActivity {
         func move(_ range: Range<Double>) -> Range<Double> { range.lowerBound + seconds..<range.upperBound + seconds }
@@ -63,19 +69,19 @@ package struct SpeechActivity: Sendable, Hashable {
     package func pauses(around transcript: String) -> [Range<Double>] {
         let length = Double(max(1, transcript.count))
         if speechSeconds / length >= Self.possiblePace.lowerBound { return pauses }
-        return Self.possiblePace.contains(silences.gaps(in: bounds).seconds / length) ? silences : []
+        return Self.possiblePace.contains(sounds.seconds / length) ? silences : []
     }
 }
 
 extension Range<Double> {
-    var seconds: Double { upperBound - lowerBound }
+    package var seconds: Double { upperBound - lowerBound }
 }
 
 extension [Range<Double>] {
-    var seconds: Double { reduce(0) { $0 + $1.seconds } }
+    package var seconds: Double { reduce(0) { $0 + $1.seconds } }
 
     /// The parts of `time` that none of these sorted ranges covers.
-    func gaps(in time: ClosedRange<Double>) -> [Range<Double>] {
+    package func gaps(in time: ClosedRange<Double>) -> [Range<Double>] {
         var gaps: [Range<Double>] = []
         var start = time.lowerBound
         for range in self where range.upperBound > start {
