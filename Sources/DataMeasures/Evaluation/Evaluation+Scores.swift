@@ -9,6 +9,7 @@ extension Evaluation {
         case notLeaked = "not_leaked"
         case leaked
         case newGroups = "new_groups"
+        case withoutRunaways = "without_runaways"
     }
 
     typealias Outcome = TrainingResult.Outcome
@@ -21,6 +22,11 @@ extension Evaluation {
         let estimate: BootstrapEstimate
         /// The difference from the first model, and its p-value, adjusted for the number of models.
         let change: (estimate: BootstrapEstimate, p: Double)?
+        /// The number of errors of the first model and of this one.
+        let errors: (baseline: Int, own: Int)
+
+        /// The direction of a word error rate that has multiplied without a significant difference.
+        var leaning: Outcome? { metric == .wer ? outcome?.leaning(from: errors.baseline, to: errors.own) : nil }
 
         var outcome: Outcome? {
             guard let change else { return nil }
@@ -46,11 +52,15 @@ extension Evaluation {
     /// The models that slices and examples are about: all but the baseline, or the only one.
     var candidates: Range<Int> { min(1, models.count - 1)..<models.count }
 
+    /// Whether the answers are texts that write down speech, and do not respond to another text.
+    var areTranscripts: Bool {
+        let hasInputText = roles.text.map { $0.column != truth.column.name } ?? false
+        return truth.kind == .text && (roles.audio != nil || !hasInputText)
+    }
+
     /// Whether transcripts are compared clip by clip, because no difference between so few groups is significant.
     func comparesClips(_ members: [Int]) -> Bool {
-        let hasInputText = roles.text.map { $0.column != truth.column.name } ?? false
-        let areTranscripts = truth.kind == .text && (roles.audio != nil || !hasInputText)
-        return areTranscripts && models.count > 1 && !roles.groups.isEmpty && evaluated.hasTooFewGroups(among: members)
+        areTranscripts && models.count > 1 && !roles.groups.isEmpty && evaluated.hasTooFewGroups(among: members)
     }
 
     /// What intervals and tests draw.
@@ -65,6 +75,7 @@ extension Evaluation {
         let metrics = truth.metrics
         let names = models.map(\.name)
         let answers = models.map(\.scored)
+        let errors = models.indices.map { errorCount(in: members, model: $0) }
         return parallelMap(metrics.count, threads: settings.threads) { index -> [Score] in
             let tallies = answers.map { $0[metrics[index]].merging(units) }
             let estimates = tallies.map { $0.bootstrap() }
@@ -72,10 +83,13 @@ extension Evaluation {
             return estimates.enumerated().map { model, estimate in
                 Score(
                     subset: subset, rows: members.count, metric: metrics[index], model: names[model],
-                    estimate: estimate, change: model == 0 ? nil : (estimate - estimates[0], p[model - 1]))
+                    estimate: estimate, change: model == 0 ? nil : (estimate - estimates[0], p[model - 1]),
+                    errors: (errors[0], errors[model]))
             }
         }.flatMap { $0 }
     }
+
+    func errorCount(in members: [Int], model: Int) -> Int { members.reduce(0) { $0 + models[model].scored.errors[$1] } }
 
     /// Returns the worst first: by their change, or by their score if there is one model.
     func score(_ slices: [EvaluatedRows.Slice]) -> [SliceScore] {
@@ -116,6 +130,10 @@ extension Evaluation {
         case .newGroups:
             let new = clean.filter { !leaks.inSharedGroups.contains(rows[$0]) }
             return new.count < clean.count ? new : []
+        case .withoutRunaways:
+            let excluded = Set(runaways.joined())
+            let sound = clean.filter { !excluded.contains($0) }
+            return sound.count < clean.count ? sound : []
         }
     }
 }

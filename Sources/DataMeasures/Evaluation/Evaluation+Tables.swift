@@ -9,8 +9,8 @@ extension Evaluation {
         "'\(truth.column.name)' in \(Wording.count(evaluated.rows.count, "row")) of \(evaluated.split.name)"
     }
 
-    /// The corrected figures, a sentence for each model with and without the leaked rows, one about terms and one about
-    /// slices.
+    /// The corrected figures, a sentence for each model and subset, one for each model with runaways, one about terms
+    /// and one about slices.
     var conclusions: [String] {
         let decisive = scores.filter {
             $0.metric == truth.decisiveMetric && $0.subset != .leaked && ($0.change != nil || models.count == 1)
@@ -19,12 +19,18 @@ extension Evaluation {
             let start = (score.subset == .all ? "" : score.subset.title + ": ") + score.model
             let value = "\(score.metric.title) \(score.metric.text(score.estimate.value))"
             guard let change = score.change, let outcome = score.outcome else { return "\(start): \(value)" }
-            let relation = outcome == .unclear ? "does not clearly differ from" : "is \(outcome.rawValue) than"
             let scope = comparesClips(members(of: score.subset)) ? " on these recordings" : ""
             let points = score.metric.points(change.estimate.value) + (score.metric.isShare ? " points" : "")
+            if let leaning = score.leaning {
+                return "\(start) has \(leaning == .better ? "fewer" : "more") word errors than \(models[0].name), "
+                    + "\(Wording.count(score.errors.own)) against \(Wording.count(score.errors.baseline)) "
+                    + "(\(value), \(points)), but the difference rests on too few rows to rule out chance"
+            }
+            let relation = outcome == .unclear ? "does not clearly differ from" : "is \(outcome.rawValue) than"
             return "\(start) \(relation) \(models[0].name)\(scope) (\(value), \(points))"
         }
         sentences.insert(contentsOf: figures.flatMap(\.conclusions), at: 0)
+        sentences += runawayConclusions
         if let termConclusion { sentences.append(termConclusion) }
         guard models.count > 1, !slices.isEmpty else { return sentences }
         return sentences + [
@@ -39,7 +45,7 @@ extension Evaluation {
             .text(heading: "Change") { $0.metric.points($0.change?.estimate.value) },
             Self.intervalColumn("difference_interval") { $0.change?.estimate },
             .pValue("p", heading: "p") { $0.change?.p },
-            .text("outcome") { $0.outcome?.rawValue },
+            .text("outcome") { $0.outcome?.rawValue }, .text("leaning") { $0.leaning?.rawValue },
         ]
         let own: FindingTable<Score> = [
             .text("subset") { $0.subset.rawValue }, .count("rows") { $0.rows },
@@ -110,6 +116,7 @@ extension Evaluation.Subset {
         case .notLeaked: "Without leaked rows"
         case .leaked: "Only leaked rows"
         case .newGroups: "Without leaked rows and shared groups"
+        case .withoutRunaways: "Without runaways"
         }
     }
 }

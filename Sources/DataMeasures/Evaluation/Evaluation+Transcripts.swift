@@ -16,11 +16,11 @@ extension Evaluation {
         result.clips = members.count
         result.leakedClips = evaluated.rows.count - members.count
         let subset: Subset = result.leakedClips > 0 ? .notLeaked : .all
-        result.outcome = scores.last { $0.subset == subset && $0.metric == .wer }?.outcome ?? .unclear
+        result.outcome = outcome(in: subset)
         result.onlyTheseRecordings = evaluated.hasTooFewGroups(among: members)
         result.words = before.reduce(0) { $0 + $1.count }
-        result.errorsBefore = members.reduce(0) { $0 + models[0].scored.errors[$1] }
-        result.errorsAfter = members.reduce(0) { $0 + models[1].scored.errors[$1] }
+        result.errorsBefore = errorCount(in: members, model: 0)
+        result.errorsAfter = errorCount(in: members, model: 1)
         let fixed = zip(after, before).map { $0.gain(over: $1) }
         let spoiled = zip(before, after).map { $0.gain(over: $1) }
         result.fixedWords = fixed.reduce(0, +)
@@ -28,15 +28,40 @@ extension Evaluation {
         result.terms = zip(termScores(in: before), termScores(in: after)).map {
             TrainingResult.Term($0.term, count: $0.count, before: $0.right, after: $1.right, heardAs: $0.heardAs)
         }
+        let runawayMembers = Set(runaways.joined())
         func clips(rankedBy counts: [Int]) -> [TrainingResult.Clip] {
-            let ranked = zip(members, counts).filter { $1 > 0 }.sorted { $0.1 > $1.1 }
+            let ranked = zip(members, counts).filter { $1 > 0 && !runawayMembers.contains($0) }.sorted { $0.1 > $1.1 }
             return ranked.prefix(settings.exampleLimit).compactMap { member, _ in clip(member, tasks: tasks) }
         }
         // A clip that improves on the whole can still have new errors. Invented words show only in the total.
         let addedErrors = members.map { models[1].scored.errors[$0] - models[0].scored.errors[$0] }
         result.improved = clips(rankedBy: zip(fixed, addedErrors).map { max($0, -$1) })
         result.worsened = clips(rankedBy: zip(spoiled, addedErrors).map { max($0, $1) })
+        addRunaways(among: members, tasks: tasks, to: &result)
         return result
+    }
+
+    private func addRunaways(among members: [Int], tasks: [String: TaskID], to result: inout TrainingResult) {
+        let base = Set(runaways[0]).intersection(members)
+        let trained = Set(runaways[1]).intersection(members)
+        result.runawaysBefore = base.count
+        result.runawaysAfter = trained.count
+        let ordered = trained.sorted() + base.subtracting(trained).sorted()
+        result.runaways = ordered.prefix(settings.exampleLimit).compactMap { member in
+            let model: TrainingResult.Runaway.Model =
+                !trained.contains(member) ? .base : base.contains(member) ? .both : .trained
+            return clip(member, tasks: tasks).map { TrainingResult.Runaway($0, model: model) }
+        }
+        let others = self.members(of: .withoutRunaways)
+        guard !others.isEmpty else { return }
+        result.withoutRunaways = TrainingResult.Part(
+            outcome: outcome(in: .withoutRunaways), clips: others.count,
+            words: matchedWords(of: others, model: 0).reduce(0) { $0 + $1.count },
+            errorsBefore: errorCount(in: others, model: 0), errorsAfter: errorCount(in: others, model: 1))
+    }
+
+    private func outcome(in subset: Subset) -> Outcome {
+        scores.last { $0.subset == subset && $0.metric == .wer }?.outcome ?? .unclear
     }
 
     /// The scores of the chosen terms, for each model.
@@ -79,9 +104,9 @@ extension Evaluation {
             after: prediction(member, model: 1))
     }
 
-    private func trueText(_ member: Int) -> String { truth.column.text(evaluated.rows[member]) ?? "" }
+    func trueText(_ member: Int) -> String { truth.column.text(evaluated.rows[member]) ?? "" }
 
-    private func prediction(_ member: Int, model: Int) -> String {
+    func prediction(_ member: Int, model: Int) -> String {
         models[model].match.answers[evaluated.rows[member]].map(truth.value) ?? ""
     }
 }

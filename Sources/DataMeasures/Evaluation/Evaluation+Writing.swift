@@ -28,6 +28,8 @@ extension Evaluation {
             .count("surplus") { models[$0].match.surplus.count },
             .count("for_other_splits") { models[$0].match.elsewhere },
             .json("terms") { termTable.values(terms[$0]) },
+            .count("runaway_rows") { runaways[$0].count },
+            .json("runaways") { exampleTable($0).values(Array(runaways[$0].prefix(settings.exampleLimit))) },
             .json("examples") { exampleTable($0).values(worst(of: evaluated.rows.indices, model: $0)) },
         ]
         let value: ReportValue = [
@@ -120,7 +122,11 @@ extension Evaluation {
                 "Worse where \(score.slice.column) is \(Excerpt.of(score.slice.value))", exampleTable(score.model),
                 worst(of: score.slice.members, model: score.model))
         }
-        return ofSlices
+        let ofRunaways = models.indices.compactMap { model in
+            Section(
+                "Runaways of \(models[model].name)", exampleTable(model), runaways[model].prefix(settings.exampleLimit))
+        }
+        return ofRunaways + ofSlices
             + candidates.compactMap { model in
                 Section(
                     "\(model == 0 ? "Errors" : "New errors") of \(models[model].name)", exampleTable(model),

@@ -31,6 +31,8 @@ package struct Evaluation {
     private(set) var agreements: [AgreementRow] = []
     /// For each model, its figures over all rows. It is empty unless the labeled rows are a random sample.
     private(set) var figures: [CorrectedFigures] = []
+    /// For each model, the members in which its text runs away.
+    private(set) var runaways: [[Int]] = []
     private(set) var scores: [Score] = []
     private(set) var slices: [SliceScore] = []
     private(set) var terms: [[TermScore]] = []
@@ -106,6 +108,7 @@ package struct Evaluation {
         self.options = options
         self.settings = settings
         self.votes = votes
+        runaways = models.indices.map(findRunaways)
         scores = Subset.allCases.flatMap(score)
         slices = score(parts)
         terms = scoreTerms()

@@ -2,6 +2,18 @@
 package struct TrainingResult: Codable, Sendable {
     package enum Outcome: String, Codable, Sendable, CaseIterable {
         case better, worse, unclear
+
+        /// One or two words are not worth a remark, even if they are all the errors that there are.
+        private static let minLeaningErrors = 3
+
+        /// Returns the direction of an unclear outcome whose word errors have at least doubled or halved, or else nil.
+        ///
+        /// A change in a few clips is never significant, however large it is.
+        package func leaning(from before: Int, to after: Int) -> Outcome? {
+            let isMultiplied = max(before, after) >= 2 * min(before, after)
+            guard self == .unclear, isMultiplied, abs(after - before) >= Self.minLeaningErrors else { return nil }
+            return after < before ? .better : .worse
+        }
     }
 
     package struct Term: Codable, Sendable {
@@ -43,8 +55,60 @@ package struct TrainingResult: Codable, Sendable {
         }
     }
 
+    /// A clip on which a model repeated itself, or wrote far more than was said.
+    package struct Runaway: Codable, Sendable {
+        package enum Model: String, Codable, Sendable, CaseIterable {
+            case base, trained, both
+        }
+
+        /// The clip's task.
+        package let task: TaskID
+        /// Its label.
+        package let truth: String
+        /// The base model's transcript.
+        package let before: String
+        /// The trained model's transcript.
+        package let after: String
+        /// The model that ran away.
+        package let model: Model
+
+        package init(_ clip: Clip, model: Model) {
+            task = clip.task
+            truth = clip.truth
+            before = clip.before
+            after = clip.after
+            self.model = model
+        }
+    }
+
+    /// The comparison on a part of the clips.
+    package struct Part: Codable, Sendable {
+        /// How the trained model's word error rate compares on these clips.
+        package let outcome: Outcome
+        /// The number of these clips.
+        package let clips: Int
+        /// The number of their words.
+        package let words: Int
+        /// The base model's errors in them.
+        package let errorsBefore: Int
+        /// The trained model's errors in them.
+        package let errorsAfter: Int
+
+        package init(outcome: Outcome, clips: Int, words: Int, errorsBefore: Int, errorsAfter: Int) {
+            self.outcome = outcome
+            self.clips = clips
+            self.words = words
+            self.errorsBefore = errorsBefore
+            self.errorsAfter = errorsAfter
+        }
+    }
+
     /// How the trained model's word error rate compares. It is `unclear` if the difference could be chance.
     package var outcome = Outcome.unclear
+    /// The direction of an `unclear` outcome, if the errors have at least doubled or halved.
+    package var leaning: Outcome?
+    /// Whether the base model had the glossary as its prompt, as it does for suggestions and captions.
+    package var baseHadGlossary = false
     /// Whether clips were compared, because there are too few recordings or speakers to say anything about others.
     package var onlyTheseRecordings = true
     /// The number of clips that were scored.
@@ -67,6 +131,14 @@ package struct TrainingResult: Codable, Sendable {
     package var improved: [Clip] = []
     /// The clips that gained the most errors.
     package var worsened: [Clip] = []
+    /// The number of clips on which the base model repeated itself, or wrote far more than was said.
+    package var runawaysBefore = 0
+    /// The number of clips on which the trained model did so.
+    package var runawaysAfter = 0
+    /// Examples of these clips, the trained model's first. Their errors count in `errors_before` and `errors_after`.
+    package var runaways: [Runaway] = []
+    /// The comparison on the other clips. It is absent if no clip is a runaway, or if all are.
+    package var withoutRunaways: Part?
 
     package init() {}
 
@@ -76,6 +148,7 @@ package struct TrainingResult: Codable, Sendable {
         result.terms = []
         result.improved = []
         result.worsened = []
+        result.runaways = []
         return result
     }
 }
