@@ -43,6 +43,8 @@ struct ServedTaskJSON: Codable, Sendable {
         let suggestion: String?
         /// The model's confidence in each word of a suggested transcript. Omitted if it gave none.
         let suggestionWords: [WordConfidence]?
+        /// When each word of a suggested transcript is spoken. Omitted if that is not known.
+        let suggestionTimes: [WordTimeJSON]?
         /// Whether to ask for a suggestion, because the project's model had none yet. Omitted unless it is true.
         var mayGetSuggestion: Bool?
         /// Only for comparisons: whether to show `b` first.
@@ -70,6 +72,7 @@ struct ServedTaskJSON: Codable, Sendable {
             order = ShownOrder.rankings(of: form, content, in: task.id, for: annotator)
             self.suggestion = suggestion?.label
             suggestionWords = suggestion?.wordsIfAny
+            suggestionTimes = suggestion?.timesIfAny
             id = task.id
             kind = form.kind
             answerShape = kind.answerShape
@@ -122,18 +125,40 @@ struct LateSuggestionJSON: Codable, Sendable, NamedSchema {
     let suggestion: String?
     /// The model's confidence in each word of a suggested transcript. Omitted if it gave none.
     let suggestionWords: [WordConfidence]?
+    /// When each word of a suggested transcript is spoken. Omitted if that is not known.
+    let suggestionTimes: [WordTimeJSON]?
     /// Whether the model may still write one, so that it is worth asking again.
     let pending: Bool
 
     init(_ late: LateSuggestion) {
         suggestion = late.suggestion?.label
         suggestionWords = late.suggestion?.wordsIfAny
+        suggestionTimes = late.suggestion?.timesIfAny
         pending = late.isPending
+    }
+}
+
+/// A word of a suggested transcript, and when it is spoken.
+struct WordTimeJSON: Codable, Sendable, NamedSchema {
+    static let schemaName = "WordTime"
+
+    /// The word.
+    let text: String
+    /// Its start, in seconds of the chunk.
+    let start: Double
+    /// Its end.
+    let end: Double
+
+    init(_ word: TimedText) {
+        text = word.text
+        start = (word.start * 1000).rounded() / 1000
+        end = (word.end * 1000).rounded() / 1000
     }
 }
 
 extension Suggestion {
     fileprivate var wordsIfAny: [WordConfidence]? { words.isEmpty ? nil : words }
+    fileprivate var timesIfAny: [WordTimeJSON]? { times.isEmpty ? nil : times.map(WordTimeJSON.init) }
 }
 
 /// The task to answer now and, if requested, those after it.

@@ -6,6 +6,8 @@ package struct Suggestion: Sendable, Hashable {
     package let label: String
     /// Empty unless the model gave a confidence for each word.
     package let words: [WordConfidence]
+    /// The words of a transcript, in seconds of its chunk. Empty unless their times are known.
+    package var times: [TimedText] = []
 }
 
 extension Prediction {
@@ -63,9 +65,12 @@ extension LabelingStore.Transaction {
     /// Returns the prediction that an assignment's answer is prefilled with, and what other models had said by then to
     /// the questions that it leaves out.
     func suggestion(with assignment: AssignmentID, in form: Form) throws(StoreError) -> Suggestion? {
-        let own: Suggestion? = try fetchFirst(
+        var own: Suggestion? = try fetchFirst(
             "SELECT \(Suggestion.columns) FROM assignment a JOIN prediction p ON p.id = a.prediction WHERE a.id = $1",
             assignment)
+        if form.kind == .transcription, let transcript = own?.label {
+            own?.times = try wordTimes(of: transcript, with: assignment)
+        }
         guard let own, form.questions.count > 1 else { return own }
         let others: [String] = try fetchAll(
             """
@@ -78,5 +83,26 @@ extension LabelingStore.Transaction {
         return FormQuestion(form, agree: 1).merging([own.label] + others).map {
             Suggestion(label: $0, words: own.words)
         }
+    }
+
+    /// Returns the words of the chunk's latest timing that spells the transcript, in seconds of the chunk.
+    ///
+    /// A timing with other words is never used, because it may have been imported with a gold label or an answer.
+    private func wordTimes(of transcript: String, with assignment: AssignmentID) throws(StoreError) -> [TimedText] {
+        func letters(of text: String) -> [Unicode.Scalar] {
+            text.unicodeScalars.filter { $0.properties.isAlphabetic || $0.properties.numericType != nil }
+        }
+        let rows = try query(
+            """
+            SELECT m.parts, c.start_time, c.end_time FROM assignment a JOIN task t ON t.id = a.task
+            JOIN chunk c ON c.id = t.chunk JOIN chunk_timing m ON m.chunk = c.id WHERE a.id = $1 ORDER BY m.id DESC
+            """, [assignment])
+        for row in rows {
+            let (json, start, end) = try row.decode(String.self, Double.self, Double.self)
+            let words = (JSONTree(json)?.elements ?? []).compactMap(TimedText.init(stored:)).filter { $0.kind != .cue }
+            guard words.flatMap({ letters(of: $0.text) }) == letters(of: transcript) else { continue }
+            return words.map { $0.clamped(to: start...max(start, end)).moved(by: -start) }
+        }
+        return []
     }
 }
