@@ -259,7 +259,7 @@ CREATE TABLE audit_head (
     hash TEXT NOT NULL
 );
 
--- A file that was uploaded only to get its captions, and its cues.
+-- A file that was uploaded only to get its captions, with its cues and its timed words.
 CREATE TABLE caption_file (
     job INTEGER PRIMARY KEY REFERENCES job (id),
     uploader INTEGER NOT NULL REFERENCES account (id),
@@ -274,7 +274,13 @@ CREATE TABLE caption_file (
     content_sha256 TEXT,
     group_name TEXT,
     licence TEXT,
-    consent TEXT
+    consent TEXT,
+    keeps_recording INTEGER NOT NULL DEFAULT 0,
+    track INTEGER CHECK (track >= 0),
+    tracks TEXT,
+    transcript TEXT,
+    places TEXT,
+    warnings TEXT
 );
 CREATE INDEX caption_file_sha256 ON caption_file (sha256) WHERE sha256 IS NOT NULL;
 CREATE TRIGGER text_change_chunk AFTER UPDATE OF text, option_a, option_b, metadata ON chunk BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.chunk = NEW.id; END;

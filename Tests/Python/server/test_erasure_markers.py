@@ -240,8 +240,8 @@ def plant_speech_results(service: Deployment, root: str) -> None:
     service.sql(f"{add_job} 'caption', NULL")
     service.sql(f"""
         INSERT INTO caption_file (job, uploader, model, content_sha256, filename, language, detected_language, cues,
-                                  group_name, licence, consent)
-        SELECT id, {service.ids["lead"]}, '{PROJECT}', '0', {", ".join([f"'{SPEAKER}'"] * 7)}
+                                  group_name, licence, consent, tracks, transcript, places, warnings)
+        SELECT id, {service.ids["lead"]}, '{PROJECT}', '0', {", ".join([f"'{SPEAKER}'"] * 11)}
         FROM job WHERE kind = 'caption'""")
 
 

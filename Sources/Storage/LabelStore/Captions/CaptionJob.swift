@@ -4,20 +4,32 @@ package import QuorumCore
 package struct CaptionJob: Sendable {
     package let job: Job
     package let filename: String
-    /// The upload's hash, until the job ends and the upload is deleted.
+    /// The upload's hash, for as long as the upload is stored: until the job ends, unless the recording is kept.
     package let sha256: String?
+    /// The upload's hash, even after the upload is deleted. The oldest captions have none.
+    package let contentSHA256: String?
+    package let bytes: Int64
+    /// Whether the recording stays with its captions. It is false once the recording has been deleted.
+    package let keepsRecording: Bool
+    /// The audio track, counted from 0: the uploader's choice, and once the job is done, the one that was transcribed.
+    package let track: Int?
     package let model: String
     /// What its uploader has stated.
     package let details: SourceDetails
     /// What the model heard, if that is another language.
     package let detectedLanguage: String?
     package let cueCount: Int?
+    package let places: [PlaceToCheck]
+    /// What the decoder and the model's command warned of.
+    package let warnings: [Message]
 }
 
 extension CaptionJob: RowRecord {
     /// Columns of `caption_file f` and `job j`.
-    static let columns: ColumnList =
-        "\(Job.columns), f.filename, f.sha256, f.model, f.group_name, f.language, f.licence, f.consent, f.detected_language, f.cue_count"
+    static let columns: ColumnList = """
+        \(Job.columns), f.filename, f.sha256, f.content_sha256, f.bytes, f.keeps_recording, f.track, f.model,
+        f.group_name, f.language, f.licence, f.consent, f.detected_language, f.cue_count, f.places, f.warnings
+        """
     static let tables = "caption_file f JOIN job j ON j.id = f.job"
 
     /// Selects the jobs of a project's captions from before their files' hashes were kept.
@@ -27,8 +39,11 @@ extension CaptionJob: RowRecord {
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
-            job: row.next(), filename: row.next(), sha256: row.next(), model: row.next(),
+            job: row.next(), filename: row.next(), sha256: row.next(), contentSHA256: row.next(), bytes: row.next(),
+            keepsRecording: row.next(), track: row.next(), model: row.next(),
             details: SourceDetails(group: row.next(), language: row.next(), licence: row.next(), consent: row.next()),
-            detectedLanguage: row.next(), cueCount: row.next())
+            detectedLanguage: row.next(), cueCount: row.next(),
+            places: (row.next() as String?).flatMap([PlaceToCheck].init(storedForCaptions:)) ?? [],
+            warnings: ((row.next() as String?) ?? "").split(separator: "\n").map { Message(stored: String($0)) })
     }
 }

@@ -43,7 +43,7 @@ package struct CaptionStore: Store {
     }
 
     package func file(_ id: JobID, in project: ProjectID) async throws(StoreError) -> CaptionJob {
-        try await read { (db) throws(StoreError) in try db.file(id, in: project) }
+        try await read { (db) throws(StoreError) in try db.captionFile(id, in: project) }
     }
 
     /// The hashes of the uploads that wait for their captions.
@@ -74,6 +74,11 @@ package struct CaptionStore: Store {
         }
     }
 
+    /// The timed words and the places to check of a finished job.
+    package func transcript(of id: JobID, in project: ProjectID) async throws(StoreError) -> CaptionTranscript {
+        try await read { (db) throws(StoreError) in try db.captionTranscript(of: id, in: project) }
+    }
+
     /// Stores the cues, and marks their job as done. Nothing changes if the claim is not valid.
     package func complete(
         _ claim: JobClaim, cues: String, count: Int, detectedLanguage: String?, at: Timestamp
@@ -91,7 +96,7 @@ package struct CaptionStore: Store {
     package func remove(_ id: JobID, in project: ProjectID, by manager: UserID, at: Timestamp) async throws(StoreError)
     {
         try await revoke { (db) throws(StoreError) in
-            _ = try db.file(id, in: project)
+            _ = try db.captionFile(id, in: project)
             try db.recordRevocations(db.removeCaptions([id], as: .deleted, by: manager, at: at), at: at)
         }
     }
@@ -104,13 +109,5 @@ package struct CaptionStore: Store {
         try await revoke { (db) throws(StoreError) in
             try db.recordRevocations(db.removeCaptions(expired, as: .expired, by: nil, at: at), at: at)
         }
-    }
-}
-
-extension CaptionStore.Transaction {
-    fileprivate func file(_ id: JobID, in project: ProjectID) throws(StoreError) -> CaptionJob {
-        try fetchOne(
-            "SELECT \(CaptionJob.columns) FROM \(CaptionJob.tables) WHERE j.id = $1 AND j.project = $2", id, project,
-            or: StoreError(.notFound, "There is no job \(id)."))
     }
 }

@@ -92,8 +92,9 @@ extension DeclaredTable {
         DeclaredTable(
             "caption_file",
             [
-                .item: "filename language detected_language cues group_name licence consent", .setting: "model",
-                .nothingPersonal: "sha256 content_sha256",
+                .item: "filename language detected_language cues group_name licence consent tracks transcript places "
+                    + "warnings",
+                .setting: "model", .nothingPersonal: "sha256 content_sha256",
             ],
             .delete(with: .tasks, where: "job IN (\(CaptionJob.unidentified(in: erasedProject)))"),
             .delete(with: .user, where: "uploader = $1")),

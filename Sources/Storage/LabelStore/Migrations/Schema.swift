@@ -53,6 +53,7 @@ enum Schema {
         Migration { (db) throws(StoreError) in try v97ClassifierProgress(db) },
         sql(v98JudgeVersions),
         sql(v99FrozenVerdicts),
+        sql(v100CaptionTranscripts),
     ]
 
     /// A migration that only runs statements.
