@@ -15,7 +15,8 @@ package enum OptionName: String, Sendable, CaseIterable {
     case accept, acceptChanges, all, allowDamaged, `as`, audio, checks, cleanFormat, column, compare, config, cut, data,
         detector
     case drop, embed, embedEndpoint, encoding, exactLabels, failOn, features, format, group, header, heard, host, id
-    case ignore, ignoreGroups, importFrom, input, keep, kind, label, like, limitMemory, maxLoss, maxUpload, media,
+    case ignore, ignoreGroups, importFrom, input, keep, kind, label, language, like, limitMemory, maxLoss, maxUpload,
+        media,
         memory
     case method, missing, model, noHeader, noSplit, oidcClient, oidcIssuer, oidcTenants, oldData, on, option, out
     case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question,
