@@ -21,7 +21,8 @@ package struct EvaluatedVersion {
             glossary: try await store.projects.transcriptionAids(of: version.project).glossary)
         if !models.isEmpty { try await checkLabels(of: version, in: store) }
         for model in models {
-            try loaded.add(await store.versions.predictions(by: model, for: version), by: model)
+            let answers = try await store.versions.predictions(by: model, for: version)
+            loaded.held.append(try loaded.predictions(answers, by: model))
         }
         return loaded
     }
@@ -51,7 +52,8 @@ package struct EvaluatedVersion {
             explanation: "The labels have changed since \(version.name); freeze a new version to compare these models.")
     }
 
-    private mutating func add(_ answers: [TaskID: String], by model: String) throws {
+    /// Returns a model's answers to tasks as predictions for the version's examples.
+    func predictions(_ answers: [TaskID: String], by model: String) throws -> ModelPredictions {
         let rows = examples.compactMap { example in answers[example.task].map { (id: example.key, answer: $0) } }
         guard !rows.isEmpty else {
             throw CommandFailure(
@@ -61,6 +63,6 @@ package struct EvaluatedVersion {
             Column(name: "id", storage: .utf8(UTF8Column(rows.map(\.id)))),
             Column(name: "prediction", storage: .utf8(UTF8Column(rows.map(\.answer)))),
         ])
-        held.append(ModelPredictions(table, origin: model, model: model))
+        return ModelPredictions(table, origin: model, model: model)
     }
 }

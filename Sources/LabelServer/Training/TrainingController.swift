@@ -59,7 +59,7 @@ struct TrainingController: Controller {
 
         Endpoint(
             .get, "projects/:project/trainings/:job/model", name: "download_trained_model",
-            summary: "Download a trained model as a zip archive",
+            summary: "Download a trained model as a zip archive, with instructions for other programs",
             access: .member(.curate, scopes: [.read]),
             response: .file("application/zip")
         ) { request, context in
@@ -89,7 +89,9 @@ struct TrainingController: Controller {
         let described = try trainings.indices.map {
             try TrainingJSON(trainings[$0], job: jobs[$0], version: withVersions[$0].1, queue: queue)
         }
-        let quoted = described.compactMap(\.result).flatMap { $0.improved + $0.worsened }.map(\.task)
+        let quoted = described.compactMap(\.result).flatMap { result in
+            (result.improved + result.worsened).map(\.task) + result.runaways.map(\.task)
+        }
         try await store.review.recordViewing(of: Set(quoted).sorted(), by: member.user.viewer)
         return described
     }
@@ -99,8 +101,10 @@ struct TrainingController: Controller {
         guard let name = training.model, !files.isEmpty else {
             throw DomainError.notFound("This training has no model.")
         }
+        let readme = ModelReadme(
+            baseModel: training.settings.baseModel, language: try await trainings.models.language(of: training))
         return ExportArchive(
             name.replacing("/", with: "-"), members: files, under: MediaKey.model(of: training.job) + "/", in: media,
-            as: .zip)
+            adding: [ModelReadme.fileName: readme.text], as: .zip)
     }
 }

@@ -118,6 +118,7 @@ struct PredictCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        if reading.trainingTest { BackgroundPriority.adopt() }
         let status = StatusLine(isShown: !json, printsLines: progress)
         let work = Task { try await predict(status) }
         let signals = SignalWatch([SIGINT, SIGTERM]) {
@@ -159,7 +160,9 @@ struct PredictCommand: AsyncParsableCommand {
         return try await folder.withStore { store in
             let frozen = try await store.version(version, ofProject: name)
             let project = try await store.versions.project(of: frozen.id)
-            let run = try await makeRun(for: project, judges: store.models.judgeVersions(of: project.id), status)
+            // A training is tested with the question of captions, whatever else the project's form asks.
+            let asking = reading.trainingTest ? nil : project
+            let run = try await makeRun(for: asking, judges: store.models.judgeVersions(of: project.id), status)
             // Without recordings and pictures, the storage's credentials are not needed.
             let hasRecordings = try await store.sources.uploadedFiles(in: project.id).contains { $0.kind == .audio }
             guard hasRecordings || !project.form.fileFields.isEmpty else {

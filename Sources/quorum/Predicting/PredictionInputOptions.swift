@@ -14,6 +14,10 @@ struct PredictionInputOptions: ParsableArguments {
     @Option(help: "Only this split of the version.")
     var split: Split?
 
+    /// A worker sets this to transcribe the clips that a training has held out.
+    @Flag(help: .private)
+    var trainingTest = false
+
     @Option(help: ArgumentHelp("Column with the item's external id (default: id).", valueName: "column"))
     var id: String?
 
@@ -42,6 +46,7 @@ struct PredictionInputOptions: ParsableArguments {
         columns.ignored = Set(ignore)
         var settings = InputSettings(language: language)
         settings.split = split
+        settings.isTrainingTest = trainingTest
         settings.columns = columns
         settings.sendsOnlyText = text != nil
         settings.tables = files.tables

@@ -75,7 +75,10 @@ actor InputReader {
             let chunks = try ChunkFolder(try await cut(path, medium))
             current = (.chunks(chunks), path, chunks.count)
         case .version(let version, let store):
-            current = (.version(version, store, next: 0), "version \(version.name)", version.exampleCount)
+            let count =
+                run.reading.isTrainingTest
+                ? try await store.trainings.speech(in: .test, of: version.id).clips : version.exampleCount
+            current = (.version(version, store, next: 0), "version \(version.name)", count)
         }
     }
 
@@ -117,12 +120,23 @@ actor InputReader {
             if !withheld.isEmpty {
                 run.status.print("warning: \(withheld.count) of the examples are private, and are not sent")
             }
-            return examples.filter { $0.split == run.reading.split ?? $0.split && !withheld.contains($0.label.task) }
-                .map { (source: $0.source.id, item: InputItem($0)) }
+            return examples.filter { !withheld.contains($0.label.task) }
+                .compactMap { example in item(for: example).map { (source: example.source.id, item: $0) } }
                 // Adjacent chunks must follow one another to share a window.
                 .sorted { ($0.source, $0.item.subject.start ?? 0) < ($1.source, $1.item.subject.start ?? 0) }
                 .map(\.item)
         }
+    }
+
+    /// Returns the item of an example, or nil if the run does not ask for the example.
+    private func item(for example: VersionExample) -> InputItem? {
+        guard run.reading.isTrainingTest else {
+            return example.split == run.reading.split ?? example.split ? InputItem(example) : nil
+        }
+        guard example.split == .test, Training.Speech.includes(example.chunk) else { return nil }
+        var item = InputItem(example)
+        item.subject.id = "\(example.label.task)"
+        return item
     }
 }
 

@@ -9,6 +9,8 @@ package struct InputSettings: Sendable {
     package var language: String?
     /// The only split of a version to read.
     package var split: Split?
+    /// Whether to read only the clips of a version that a training is tested on. Each row's `id` is then its task's.
+    package var isTrainingTest = false
     package var columns = ImportColumns()
     /// Whether the user has chosen the only column that a model gets.
     package var sendsOnlyText = false

@@ -91,14 +91,30 @@ extension ChildJob where Output == Void {
         return job
     }
 
-    /// Trains or tests Whisper, in the folder of a training job.
-    static func whisper(
+    /// Trains Whisper, in the folder of a training job.
+    static func trainWhisper(
         _ arguments: [String], on version: DatasetVersion, interpreter: String, variables: [String: String]
     ) -> Self {
-        var job = Self(arguments, subject: Message(verbatim: version.name))
+        var job = Self(["train"] + arguments, subject: Message(verbatim: version.name))
         job.python = (interpreter, "quorum_data.whisper._job")
         job.variables = variables
         job.isResumable = true
+        return job
+    }
+
+    /// Transcribes the clips that a training has held out, or continues to.
+    static func transcribeHeldOut(
+        of version: DatasetVersion, to output: String, model: String, prompt: String?, variables: [String: String]
+    ) -> Self {
+        let arguments = ["predict", "--training-test", "--model=\(model)", "--out=\(output)", "--progress", "--json"]
+        var job = Self(arguments, on: version) { output in
+            guard output.status != .exited(0) else { return }
+            throw try JSONDecoder().decode(IncompletePrediction.self, from: output.whole()).failure
+        }
+        if let prompt { job.arguments.append("--prompt=\(prompt)") }
+        job.variables = variables
+        job.isResumable = true
+        job.exitCodes = [0, 1]
         return job
     }
 
@@ -191,9 +207,9 @@ extension ChildJob where Output == GateResult? {
 }
 
 extension ChildJob where Output == TrainingResult {
-    /// Compares the transcripts of a trained model with those of its base. Both are in `folder`.
-    static func scoreTraining(in folder: String, on version: DatasetVersion, question: String?) -> Self {
-        let arguments = ["evaluation", "training", folder + "/before.jsonl", folder + "/after.jsonl"]
+    /// Compares the transcripts of a trained model with those of its base. `before` and `after` are their paths.
+    static func scoreTraining(before: String, after: String, on version: DatasetVersion, question: String?) -> Self {
+        let arguments = ["evaluation", "training", before, after]
         var job = Self(arguments, on: version) { try TrainingResult(storedJSON: $0.text) }
         if let question { job.arguments.append("--question=\(question)") }
         job.isResumable = true
@@ -297,6 +313,19 @@ struct CaptionSummary: Decodable {
     let languageMismatches: [Mismatch]?
     let failures: [Problem]?
     let stopped: Problem?
+}
+
+/// What `quorum predict --json` prints if it has not predicted everything.
+private struct IncompletePrediction: Decodable {
+    struct Problem: Decodable { let message: String }
+
+    let failures: [Problem]
+    let stopped: Problem?
+
+    var failure: any Error {
+        guard let problem = failures.first ?? stopped else { return CocoaError(.fileReadCorruptFile) }
+        return CommandFailure("incomplete", problem.message)
+    }
 }
 
 /// What `quorum export --json` prints if the gate stops it.

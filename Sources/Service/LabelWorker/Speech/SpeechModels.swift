@@ -1,7 +1,9 @@
+import Foundation
 import LabelServices
 package import LabelStore
 package import MediaStorage
 package import ModelClient
+import Publishing
 package import QuorumCore
 
 /// The Whisper models that a project can use: those of this machine, and those that it has trained.
@@ -52,6 +54,13 @@ package struct SpeechModels: Sendable {
         return recorded.isEmpty ? stored : recorded.map { ($0.name, $0.bytes) }
     }
 
+    /// Returns the code of the language that a model was trained for, or nil if it learned several.
+    package func language(of training: Training) async throws -> String? {
+        let key = MediaKey.model(of: training.job) + "/generation_config.json"
+        let generation = try await media.bytes(of: key).flatMap { JSONTree(String(decoding: $0, as: UTF8.self)) }
+        return generation?["is_multilingual"] == .bool(false) ? "en" : generation?["language"]?.text
+    }
+
     private static let damage: Message =
         "The model's files are missing or damaged; ask the operator to take them from a backup, or train again."
 
@@ -86,5 +95,13 @@ package struct SpeechModels: Sendable {
 }
 
 extension Training {
-    package func decodedResult() throws -> TrainingResult? { try result.map { try TrainingResult(storedJSON: $0) } }
+    /// Returns the comparison with the base model. Fields that an earlier release did not store are empty.
+    package func decodedResult() throws -> TrainingResult? {
+        guard let result else { return nil }
+        let defaults = JSONTree(try TrainingResult().storedJSON())?.members ?? [:]
+        guard let stored = JSONTree(result)?.members else { throw CocoaError(.coderReadCorrupt) }
+        var decoded = try TrainingResult(storedJSON: JSONTree.object(defaults.merging(stored) { $1 }).json)
+        decoded.leaning = decoded.outcome.leaning(from: decoded.errorsBefore, to: decoded.errorsAfter)
+        return decoded
+    }
 }

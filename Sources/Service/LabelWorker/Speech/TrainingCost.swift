@@ -35,7 +35,7 @@ package struct TrainingCost: Sendable {
         let clips = trainClips + testClips
         exportSeconds = 1 + 0.03 * Double(clips)
         trainingSeconds = Self.secondsToLoad + Double(passes) * Self.secondsToLearn * scale
-        testingSeconds = Self.secondsToLoad + Double(2 * testClips) * Self.secondsToTranscribe * scale
+        testingSeconds = 2 * (Self.secondsToLoad + Double(testClips) * Self.secondsToTranscribe * scale)
         let features = clips * base.shape.melBins * Self.bytesPerClipAndMelBin
         diskBytes = features + Self.copiesOfWeights * base.megabytes * 1_000_000 + Self.reservedBytes
     }

@@ -10,6 +10,7 @@ import QuorumCore
 /// Exports a version, trains Whisper on it, compares the model with its base and stores it.
 ///
 /// The export and the model appear in the job's folder only when they are complete, so a later attempt skips them.
+/// A later attempt also continues the training and the test.
 struct TrainingJobHandler: Sendable {
     let versions: VersionJobHandler
     let claim: JobClaim
@@ -32,13 +33,14 @@ struct TrainingJobHandler: Sendable {
         try await data.withScratchFolder(resuming: job.id) { folder in
             do {
                 try await export(request, to: folder, cost: cost)
-                if !FileManager.default.fileExists(atPath: folder + "/model") {
-                    try await runPython(["train", folder, base.location] + settings.arguments, as: .training, cost)
-                }
-                try await runPython(["test", folder, base.location], as: .testing, cost)
-                let result = try await score(in: folder, question: request.question)
+                let model = try await train(from: base, with: settings, in: folder, cost: cost)
+                let test = HeldOutTest(versions: versions, job: job, folder: folder)
+                let result = try await test.compare(
+                    model, with: base, question: request.question, onProgress: begin(.testing, cost))
                 onProgress(.storing, 1)
-                try await publish(folder + "/model", base: base, result: result)
+                try await publish(model, base: base, result: result)
+            } catch let failure as CommandFailure where failure.crash == .killed {
+                throw CommandFailure.tooLittleMemory
             } catch  where Self.isLackOfSpace(error) {
                 throw CommandFailure.tooLittleSpace(for: cost)
             }
@@ -60,23 +62,25 @@ struct TrainingJobHandler: Sendable {
             onProgress: begin(.writing, cost))
     }
 
-    private func runPython(_ arguments: [String], as stage: JobStage, _ cost: TrainingCost) async throws {
-        let step = try await ChildJob<Void>.whisper(
-            arguments, on: versions.frozenVersion(of: job), interpreter: PythonExtra.training.interpreter(),
-            variables: PythonInterpreters.environment)
-        do {
+    private func train(from base: LocalWhisper, with settings: Training.Settings, in folder: String, cost: TrainingCost)
+        async throws -> LocalWhisper
+    {
+        let model = folder + "/model"
+        if !FileManager.default.fileExists(atPath: model) {
+            let step = try await ChildJob<Void>.trainWhisper(
+                [folder, base.location] + settings.arguments, on: versions.frozenVersion(of: job),
+                interpreter: PythonExtra.training.interpreter(), variables: PythonInterpreters.environment)
             try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-                try await versions.runner.run(step, in: logs, onProgress: begin(stage, cost))
+                try await versions.runner.run(step, in: logs, onProgress: begin(.training, cost))
             }
-        } catch let failure as CommandFailure where failure.crash == .killed {
-            throw CommandFailure.tooLittleMemory
         }
-    }
-
-    private func score(in folder: String, question: String?) async throws -> TrainingResult {
-        let version = try await versions.frozenVersion(of: job)
-        return try await data.withScratchFolder(for: "job-\(job.id)") { logs in
-            try await versions.runner.run(.scoreTraining(in: folder, on: version, question: question), in: logs)
+        return try await blocking {
+            // The log of steps has the names of recordings, and people share their models.
+            for name in try FileManager.default.contentsOfDirectory(atPath: model)
+            where name.hasPrefix("checkpoint-") || name.hasPrefix("steps-") {
+                try FileManager.default.removeItem(atPath: "\(model)/\(name)")
+            }
+            return try LocalWhisper(folder: model)
         }
     }
 
@@ -85,11 +89,11 @@ struct TrainingJobHandler: Sendable {
             || SystemError.isDiskFull(error)
     }
 
-    private func publish(_ model: String, base: LocalWhisper, result: TrainingResult) async throws {
+    private func publish(_ trained: LocalWhisper, base: LocalWhisper, result: TrainingResult) async throws {
+        let model = trained.location
         let version = try await versions.frozenVersion(of: job)
         let origin = try ["base_model": base.name, "version": version.name, "digest": version.digest].storedJSON()
         try await blocking { try Data(origin.utf8).write(to: URL(filePath: model + "/quorum.json")) }
-        let megabytes = try LocalWhisper(folder: model).megabytes
         let local = URL(filePath: model)
         let files = try await FolderMediaStore(path: local.deletingLastPathComponent().path)
             .modelFiles(under: local.lastPathComponent + "/")
@@ -98,7 +102,7 @@ struct TrainingJobHandler: Sendable {
         try await Task {
             try await versions.media.putFolder(model, as: prefix, last: ModelFile.lastName)
             let isRecorded = try await store.trainings.complete(
-                claim, files: files, megabytes: megabytes, result: result.storedJSON(),
+                claim, files: files, megabytes: trained.megabytes, result: result.storedJSON(),
                 withoutQuotes: result.withoutQuotes.storedJSON(), at: .now)
             if !isRecorded { try await versions.media.removeAll(prefix + "/") }
         }.value

@@ -34,13 +34,20 @@ package struct ExportArchive: Sendable {
     }
 
     /// The archive of stored files, whose paths follow `prefix`.
+    ///
+    /// - Parameter texts: Further files by their paths. They come first, and replace stored files of the same path.
     package init(
-        _ root: String, members: [Member], under prefix: String, in media: any MediaStore, as type: ArchiveType
+        _ root: String, members: [Member], under prefix: String, in media: any MediaStore,
+        adding texts: [String: String] = [:], as type: ArchiveType
     ) {
+        let added = Self(root, texts: texts, as: type)
         self.type = type
         self.root = root
-        self.members = members
-        read = { try await media.content(of: prefix + $0.path).read(length: $0.bytes, $1) }
+        self.members = added.members + members.filter { texts[$0.path] == nil }
+        read = { member, body in
+            guard texts[member.path] == nil else { return try await added.read(member, body) }
+            try await media.content(of: prefix + member.path).read(length: member.bytes, body)
+        }
     }
 
     /// The archive of texts, by their paths.

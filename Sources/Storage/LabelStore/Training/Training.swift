@@ -49,8 +49,16 @@ extension Training.Removal: ColumnValue {}
 extension Training.Speech: RowRecord {
     /// Aggregates of `chunk c`.
     static let columns: ColumnList = "COUNT(*), COALESCE(SUM(c.end_time - c.start_time), 0.0)"
-    /// SQL condition for `chunk c`, with room for a rounding error.
-    static let fitsWhisper = "c.end_time - c.start_time <= 30.000001"
+    /// What Whisper hears at once, with room for a rounding error.
+    private static let maxClipSeconds = 30.000001
+    /// SQL condition for `chunk c`.
+    static let fitsWhisper = "c.end_time - c.start_time <= \(maxClipSeconds)"
+
+    /// Returns whether a chunk is a clip that a training can learn from or be tested on.
+    package static func includes(_ chunk: Chunk) -> Bool {
+        guard case .audio(let span) = chunk.content else { return false }
+        return span.end - span.start <= maxClipSeconds
+    }
 
     init(row: inout Row) throws(StoreError) {
         clips = try row.next()
