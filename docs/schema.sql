@@ -769,6 +769,7 @@ CREATE TABLE model (
     automatic INTEGER NOT NULL CHECK (automatic IN (0, 1)),
     max_tokens INTEGER CHECK (max_tokens > 0),
     reasons INTEGER NOT NULL DEFAULT 0 CHECK (reasons IN (0, 1)),
+    all_chunks INTEGER NOT NULL DEFAULT 0,
     CHECK (sealed_key IS NULL OR key_variable IS NULL)
 );
 

@@ -17,6 +17,7 @@ actor FileQueue: PredictionQueue {
     /// The SHA-256 of the recordings whose detected language is in the summary.
     private var recordingsWithLanguage: Set<String> = []
     private var summary: PredictionSummary
+    private var remarks = RecordingRemarks()
     /// The items that the loop has, by the IDs that it knows them by.
     private var pending: [Int64: InputItem] = [:]
     private var lastID: Int64 = 0
@@ -41,6 +42,7 @@ actor FileQueue: PredictionQueue {
     func nextItems() async throws -> [ModelItem] {
         while let page = try await reader.next() {
             try Task.checkCancellation()
+            summary.warnings += await reader.takeWarnings()
             switch page {
             case .unreadable(let failure, let share):
                 summary.add(failure)
@@ -64,16 +66,21 @@ actor FileQueue: PredictionQueue {
             pending[item.id]?.subject.pauses = item.activity?.moved(by: item.audio?.start ?? 0).pauses(
                 around: answer.label)
         }
+        for item in items {
+            let start = pending[item.id]?.subject.start ?? 0
+            pending[item.id]?.subject.places = item.places.map { $0.moved(by: start) }
+        }
         let sent = items.compactMap { pending[$0.id] }
         try file.didSend(sent.map(\.subject), outcomes: outcomes, correction: Spending(correction, at: prices))
         guard let outcomes else { return }
         for item in items { pending[item.id] = nil }
         for (item, outcome) in zip(sent, outcomes) {
             progress += item.share
+            if outcome != .silent { note(item, places: item.subject.places) }
             switch outcome {
             case .answer: summary.predicted += 1
             case .empty: summary.empty += 1
-            case .silent: summary.addSilentChunk()
+            case .silent: noteSilence(of: item)
             case .failed(let problem):
                 summary.add(problem, of: item.subject, isHeld: problem.mayBeBilled && isPaid)
             }
@@ -91,6 +98,10 @@ actor FileQueue: PredictionQueue {
 
     /// - Parameter stop: Why the run ended early, if it did.
     func close(_ stop: PredictionSummary.Stop?) -> PredictionSummary {
+        // A recording of which chunks are still to be sent has speech.
+        for item in pending.values { note(item, places: []) }
+        summary.places = remarks.places
+        summary.warnings += remarks.noSpeechWarnings
         pending = [:]
         file.close()
         summary.stopped = stop
@@ -101,7 +112,9 @@ actor FileQueue: PredictionQueue {
     /// Returns nil if the item is not to be sent.
     private func admit(_ item: InputItem) -> ModelItem? {
         reportLanguage(of: item)
-        switch file.visit(item.subject) {
+        let state = file.visit(item.subject)
+        if [.predicted, .empty].contains(state) { note(item, places: file.earlierPlaces[item.subject.key] ?? []) }
+        switch state {
         case .visited: break
         case .predicted:
             summary.predicted += 1
@@ -110,10 +123,11 @@ actor FileQueue: PredictionQueue {
             summary.empty += 1
             summary.reused += 1
         case .silent:
-            summary.addSilentChunk()
+            noteSilence(of: item)
             summary.reused += 1
         case .failed(let code) where ModelProblem(code).mayBeBilled && !resendsBilled:
             summary.add(ModelProblem(code), of: item.subject, isHeld: true)
+            note(item, places: [])
         case .open, .failed:
             lastID += 1
             pending[lastID] = item
@@ -123,6 +137,15 @@ actor FileQueue: PredictionQueue {
         }
         progress += item.share
         return nil
+    }
+
+    private func note(_ item: InputItem, places: [PlaceToCheck]) {
+        if item.medium == .audio { remarks.add(item.subject, places: places, isSilent: false) }
+    }
+
+    private func noteSilence(of item: InputItem) {
+        summary.addSilentChunk()
+        remarks.add(item.subject, places: [], isSilent: true)
     }
 
     private func reportLanguage(of item: InputItem) {

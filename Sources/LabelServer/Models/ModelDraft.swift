@@ -48,6 +48,9 @@ struct ModelDraft: Decodable, Sendable, ConstrainedSchema {
     let labelConfig: String?
     let quorumUrl: String?
     let automatic: Bool?
+    /// Whether a transcribing model also gets the chunks in which no speech was found, such as songs. The default is
+    /// the connected model's choice, or else false. Turning it on sends the tasks again that got no suggestion.
+    let allChunks: Bool?
     let limits: Limits?
     let prices: Prices?
 }

@@ -59,6 +59,8 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
     @Nullable var quorumUrl: String?
     /// Whether new tasks are sent to the model as they arrive.
     let automatic: Bool
+    /// Whether a transcribing model also gets the chunks in which no speech was found.
+    let allChunks: Bool
     /// How much the model may be asked.
     let limits: Limits
     /// What the model costs.
@@ -73,6 +75,7 @@ struct ModelJSON: Codable, Sendable, NamedSchema {
         hasKey = model.sealedKey != nil
         reasons = settings.asksForReasons
         automatic = model.isAutomatic
+        allChunks = model.sendsAllChunks
         limits = Limits(
             requestsPerMinute: settings.limits.requestsPerMinute, concurrency: settings.limits.concurrency,
             timeout: settings.limits.timeout, batchSize: settings.limits.batchSize, window: settings.limits.window,

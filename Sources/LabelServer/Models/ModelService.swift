@@ -44,7 +44,7 @@ struct ModelService: Sendable {
         let model = try await ConnectedModel(
             settings: settings, key: key(of: draft, replacing: current, for: url, by: manager),
             quorumURL: settings.api == .labelStudio ? quorumURL(draft.quorumUrl ?? publicURL ?? requestOrigin) : nil,
-            isAutomatic: draft.automatic ?? true)
+            isAutomatic: draft.automatic ?? true, sendsAllChunks: draft.allChunks ?? current?.sendsAllChunks ?? false)
         try await store.models.connect(model, replacing: current, to: project.id, by: manager.user.id, at: .now)
     }
 

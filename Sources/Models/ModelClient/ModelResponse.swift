@@ -14,6 +14,8 @@ package struct ModelAnswer: Sendable, Hashable {
     package var timing: [TimedText] = []
     /// Why a chat model gave this answer, if it said so.
     package var reason: PredictionReason?
+    /// Where the built-in Whisper has cut a loop from its own transcript, in seconds of the chunk.
+    var cutLoops: [PlaceToCheck] = []
 
     package init(label: String, score: Double? = nil, words: [WordConfidence] = []) {
         self.label = label

@@ -55,7 +55,7 @@ package struct ReadingFinder {
             defer { try? FileManager.default.removeItem(atPath: scratch) }
             var chunker = Chunker(settings: .default, language: nil)
             chunker.detector = try SpeechDetector.installed()
-            let folder = try await chunker.chunk(recording, .audio, inScratch: scratch, warningTo: status)
+            let folder = try await chunker.chunk(recording, .audio, inScratch: scratch, warningTo: status).folder
             items = try Self.items(in: ChunkFolder(folder))
         }
         let recordings = Dictionary(grouping: items.map(\.subject).filter(\.isRecording), by: \.sha256)

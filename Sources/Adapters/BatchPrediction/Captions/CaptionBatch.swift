@@ -58,7 +58,10 @@ package struct CaptionBatch {
             let summary = try await output(of: target).writeIfComplete(target.recording, with: part)
             total.add(summary)
             if let cues = summary.cues {
-                total.files?.append(.init(recording: target.recording, out: target.captions, cues: cues.count))
+                total.files?.append(
+                    .init(
+                        recording: target.recording, out: target.captions, cues: cues.count, places: summary.places,
+                        warnings: summary.warnings))
             } else {
                 run.status.print(
                     "warning: \(target.recording): it has no captions, because it was not fully transcribed")

@@ -64,10 +64,16 @@ package struct CaptionOutput {
             language: run.reading.language ?? summary.detectedLanguages.keys.first, limits: limits)
         try save(file.text)
         for leftover in [predictions, predictions + PredictionJournal.suffix] { unlink(leftover) }
-        if file.cues.isEmpty { run.status.print("warning: \(recording): the model heard no speech") }
+        func warn(_ code: RecordingRemarks.Warning.Code, _ message: String) {
+            let warning = RecordingRemarks.Warning(recording: recording, code: code, message: message)
+            summary.warnings.append(warning)
+            run.status.print(warning.line)
+        }
+        if file.cues.isEmpty, summary.silent < summary.empty { warn(.noWords, "the model heard no speech") }
         if file.estimatedChunks > 0 {
-            run.status.print(
-                "warning: the model gave no word times for \(file.estimatedChunks) of the chunks, so their cues are "
+            warn(
+                .estimatedTimes,
+                "the model gave no word times for \(file.estimatedChunks) of the chunks, so their cues are "
                     + "divided at estimated times")
         }
         summary.out = path

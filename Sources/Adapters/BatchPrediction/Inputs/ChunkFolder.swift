@@ -57,13 +57,12 @@ extension Chunker {
     /// Cuts a file into a new temporary folder, for `ChunkFolder` to read.
     func chunk(
         _ path: String, _ medium: MediaKind, inScratch scratch: String, warningTo status: any PredictionStatus
-    ) async throws -> ScratchFolder {
+    ) async throws -> (folder: ScratchFolder, warnings: [RecordingRemarks.Warning]) {
         let folder = try ScratchFolder(in: scratch, purpose: "cut")
-        for report in try await chunk([ChunkInput(path: path, kind: medium)], into: folder.path + "/chunks") {
-            for warning in report.warnings + report.decoderErrors.map({ "damaged " + $0 }) {
-                status.print("warning: \(path): \(warning)")
-            }
-        }
-        return folder
+        let reports = try await chunk([ChunkInput(path: path, kind: medium)], into: folder.path + "/chunks")
+        let warnings = reports.flatMap { $0.warnings + $0.decoderErrors.map { "damaged " + $0 } }
+            .map { RecordingRemarks.Warning(recording: path, code: .chunking, message: $0) }
+        for warning in warnings { status.print(warning.line) }
+        return (folder, warnings)
     }
 }

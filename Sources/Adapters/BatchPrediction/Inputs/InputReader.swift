@@ -31,6 +31,7 @@ actor InputReader {
     private var inputs: ArraySlice<PredictionInput>
     private var current: (cursor: Cursor, name: String, count: Int)?
     private var detector: SpeechDetector?
+    private var warnings: [RecordingRemarks.Warning] = []
 
     init(_ inputs: [PredictionInput], ids: ItemIDs, for run: PredictionRun, scratch: String) {
         self.inputs = inputs[...]
@@ -64,6 +65,12 @@ actor InputReader {
         return .items(items)
     }
 
+    /// Returns the chunker's warnings since the last call. They have been printed already.
+    func takeWarnings() -> [RecordingRemarks.Warning] {
+        defer { warnings = [] }
+        return warnings
+    }
+
     private func open(_ input: PredictionInput) async throws {
         switch input {
         case .table(let path, let rows):
@@ -87,7 +94,9 @@ actor InputReader {
         var chunker = Chunker(settings: run.reading.chunking, language: run.reading.language)
         if medium == .audio { chunker.detector = try loadDetector() }
         chunker.encoding = run.reading.tables.encoding
-        return try await chunker.chunk(path, medium, inScratch: scratch, warningTo: run.status)
+        let cut = try await chunker.chunk(path, medium, inScratch: scratch, warningTo: run.status)
+        warnings += cut.warnings
+        return cut.folder
     }
 
     private func loadDetector() throws -> SpeechDetector {

@@ -4,7 +4,8 @@ import QuorumCore
 
 /// A row that `quorum predict` wrote for a chunk of a recording.
 struct PredictedChunk {
-    private static let seconds = 0.0...1e9
+    /// The times that a row can have.
+    static let seconds = 0.0...1e9
 
     let subject: PredictionSubject
     let transcript: TimedText

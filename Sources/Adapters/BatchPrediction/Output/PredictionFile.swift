@@ -11,6 +11,8 @@ final class PredictionFile {
     private(set) var spending = Spending()
     /// By the SHA-256 of the recording.
     private(set) var detectedLanguages: [String: String] = [:]
+    /// The places to check in the rows of earlier runs, by the key of their subject.
+    private(set) var earlierPlaces: [UInt64: [PlaceToCheck]] = [:]
     private let rows: AppendOnlyFile
     private let journal: AppendOnlyFile
     private let model: String
@@ -138,6 +140,7 @@ final class PredictionFile {
                     "line \(lines.number) has a different text for \(subject.location), or other columns of it")
             }
             if states[subject.key] != .silent { states[subject.key] = row["label"]?.text == "" ? .empty : .predicted }
+            if !subject.places.isEmpty { earlierPlaces[subject.key] = subject.places }
             guard lines.isComplete else {
                 try rows.append([""])
                 return rows.length

@@ -24,6 +24,8 @@ struct PredictionSubject: Sendable {
     var fields: [String: JSONTree] = [:]
     /// In seconds of the recording. Only the rows for captions have them.
     var pauses: [Range<Double>]?
+    /// Where the model's words do not fit the speech, in seconds of the recording.
+    var places: [PlaceToCheck] = []
 
     /// Identifies it across runs, also if its file is renamed or its table has grown.
     var key: UInt64 {
@@ -63,6 +65,7 @@ struct PredictionSubject: Sendable {
         members["pauses"] = pauses.map { pauses in
             .array(pauses.map { .array([JSONTree(number: $0.lowerBound), JSONTree(number: $0.upperBound)]) })
         }
+        if !places.isEmpty { members["places"] = .array(places.map(JSONTree.init(place:))) }
         let form = question.form
         members["words"] = answer.flatMap { words(of: $0, in: form) }
         let reason = ImportRole.reason.rawValue
@@ -115,12 +118,26 @@ extension PredictionSubject {
             let edges = pause.elements?.compactMap { $0.numeral.flatMap(Double.init) } ?? []
             return edges.count == 2 && edges[0] < edges[1] ? edges[0]..<edges[1] : nil
         }
+        places = (row["places"]?.elements ?? []).compactMap { place in
+            let edges = ["start", "end"].compactMap { place[$0]?.numeral.flatMap(Double.init) }
+            guard let kind = place["kind"]?.text.flatMap(PlaceToCheck.Kind.init), edges.count == 2,
+                edges.allSatisfy(PredictedChunk.seconds.contains)
+            else { return nil }
+            return PlaceToCheck(kind: kind, start: edges[0], end: edges[1])
+        }
         if form.bareQuestion != nil { example = row["example"]?.text }
         setFields(of: form, from: row.members ?? [:])
     }
 }
 
 extension JSONTree {
+    fileprivate init(place: PlaceToCheck) {
+        self = .object([
+            "kind": .string(place.kind.rawValue), "start": JSONTree(number: place.start),
+            "end": JSONTree(number: place.end),
+        ])
+    }
+
     fileprivate init(number: Double) { self = .number(Int64(exactly: number).map { "\($0)" } ?? "\(number)") }
 }
 

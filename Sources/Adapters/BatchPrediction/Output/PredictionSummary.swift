@@ -34,7 +34,12 @@ package struct PredictionSummary: Sendable, Encodable {
         let recording: String
         let out: String
         let cues: Int
+        let places: [RecordingRemarks.Place]
+        let warnings: [RecordingRemarks.Warning]
     }
+
+    /// The most places, and recordings without speech, that the text lists.
+    private static let maxListed = 20
 
     var out: String
     private(set) var model: String
@@ -60,6 +65,8 @@ package struct PredictionSummary: Sendable, Encodable {
     /// The number of recordings in each language.
     var detectedLanguages: [String: Int] = [:]
     var languageMismatches: [LanguageMismatch] = []
+    var places: [RecordingRemarks.Place] = []
+    var warnings: [RecordingRemarks.Warning] = []
 
     init(out: String, model: String) {
         self.out = out
@@ -78,6 +85,8 @@ package struct PredictionSummary: Sendable, Encodable {
         if silent > 0 {
             lines.append("Chunks without speech, which were not sent: \(silent) (--all-chunks sends them)")
         }
+        lines += Self.list(warnings.filter { $0.code == .noSpeech }.map { "\($0.recording): \($0.message)" })
+        if !places.isEmpty { lines += ["Places to check: \(places.count)"] + Self.list(places.map(\.line)) }
         if !detectedLanguages.isEmpty {
             lines.append("Detected language: " + detectedLanguages.keys.sorted().joined(separator: ", "))
         }
@@ -95,6 +104,11 @@ package struct PredictionSummary: Sendable, Encodable {
         return lines
     }
 
+    private static func list(_ entries: [String]) -> [String] {
+        let rest = entries.count > maxListed ? ["and \(entries.count - maxListed) more, which --json lists"] : []
+        return (entries.prefix(maxListed) + rest).map { "  " + $0 }
+    }
+
     mutating func addSilentChunk() {
         empty += 1
         silent += 1
@@ -110,6 +124,8 @@ package struct PredictionSummary: Sendable, Encodable {
         needRetryFailed += other.needRetryFailed
         usage += other.usage
         languageMismatches += other.languageMismatches
+        places += other.places
+        warnings += other.warnings
         detectedLanguages.merge(other.detectedLanguages, uniquingKeysWith: +)
         for failure in other.failures { add(failure) }
         stopped = other.stopped

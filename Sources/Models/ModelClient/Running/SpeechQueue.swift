@@ -5,28 +5,32 @@ import TextAlignment
 extension PredictionQueue {
     /// This queue as a `SpeechQueue` if the model transcribes. Other questions may well be about music or silence.
     package func preparingSpeech(
-        for question: ModelQuestion, api: ModelAPI, audio: any ModelAudio, sendsAllChunks: Bool = false
+        for question: ModelQuestion, api: ModelAPI, audio: any ModelAudio, sendsAllChunks: Bool
     ) -> any PredictionQueue {
         guard api == .transcriptions || question.form.kind == .transcription else { return self }
-        return SpeechQueue(self, audio: audio, sendsAllChunks: sendsAllChunks)
+        return SpeechQueue(self, form: question.form, audio: audio, sendsAllChunks: sendsAllChunks)
     }
 }
 
 /// Tells an ASR model where the chunker heard speech, and withholds chunks without any, for which it would invent words.
+/// Every outcome is compared with that speech before the base queue gets it.
 private actor SpeechQueue: PredictionQueue {
     /// A chunk with this much speech shows that the chunker recognises the voice of its recording.
     private static let minSpeechSeconds = 0.5
-    private static let maxSilenceDBFS = -60.0
+    /// In a recording without such a chunk, less speech than this is a note or a noise that resembles a voice.
+    private static let minLoneWordSeconds = 0.2
     /// As much as Whisper hears at once.
     private static let languageSampleSeconds = 30.0
 
     private let base: any PredictionQueue
+    private let form: Form
     private let audio: any ModelAudio
     private let sendsAllChunks: Bool
     private var recordingsWithSpeech: Set<Int64> = []
 
-    init(_ base: any PredictionQueue, audio: any ModelAudio, sendsAllChunks: Bool) {
+    init(_ base: any PredictionQueue, form: Form, audio: any ModelAudio, sendsAllChunks: Bool) {
         self.base = base
+        self.form = form
         self.audio = audio
         self.sendsAllChunks = sendsAllChunks
     }
@@ -50,7 +54,9 @@ private actor SpeechQueue: PredictionQueue {
     }
 
     func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) async throws {
-        try await base.didSend(items, outcomes: outcomes, correction: correction)
+        guard let outcomes else { return try await base.didSend(items, outcomes: nil, correction: correction) }
+        let checked = CheckedChunk.all(of: items, outcomes: outcomes, form: form)
+        try await base.didSend(checked.map(\.item), outcomes: checked.map(\.outcome), correction: correction)
     }
 
     func didDetect(_ language: String, in item: ModelItem) async throws { try await base.didDetect(language, in: item) }
@@ -66,11 +72,11 @@ private actor SpeechQueue: PredictionQueue {
         return SpeechActivity(peaks, duration: chunk.duration)
     }
 
-    /// A recording in which the chunker heard no speech at all may be a song, so the model judges its sounds.
     private func isSilent(_ item: ModelItem) -> Bool {
-        guard !sendsAllChunks, case .audio(let chunk, let recording) = item.content, item.activity?.speechSeconds == 0
-        else { return false }
-        return recordingsWithSpeech.contains(recording) || chunk.peakDBFS < Self.maxSilenceDBFS
+        guard !sendsAllChunks, let recording = item.recording, let seconds = item.activity?.speechSeconds else {
+            return false
+        }
+        return recordingsWithSpeech.contains(recording) ? seconds == 0 : seconds < Self.minLoneWordSeconds
     }
 
     private func skip(_ items: [ModelItem]) async throws {

@@ -40,9 +40,10 @@ struct Transcript {
     /// Moves the words out of the pauses, so that each also goes to the chunk in which it is spoken.
     func placed(on activity: SpeechActivity?) -> Transcript {
         guard let activity else { return self }
-        var placed = words
-        for (index, timed) in zip(words.indices.filter { words[$0].extent != nil }, activity.placing(timing))
-        where words[index].extent != timed.start...timed.end {
+        let shortened = shorteningStretchedWords(on: activity.speech)
+        var placed = shortened.words
+        for (index, timed) in zip(words.indices.filter { words[$0].extent != nil }, activity.placing(shortened.timing))
+        where placed[index].extent != timed.start...timed.end {
             placed[index].extent = timed.start...timed.end
             placed[index].time = timed.middle
         }

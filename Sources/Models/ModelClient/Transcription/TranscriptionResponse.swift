@@ -44,12 +44,17 @@ struct TranscriptionResponse: Decodable {
         let outputTokens: Int32?
     }
 
+    struct Loop: Decodable {
+        let start: Double
+        let end: Double
+    }
+
     private struct Language: Decodable {
         let code: String
     }
 
     private enum CodingKeys: CodingKey {
-        case text, words, segments, logprobs, usage, language, languages
+        case text, words, segments, logprobs, usage, language, languages, repeats
     }
 
     /// What whisper.cpp writes for silence.
@@ -64,8 +69,12 @@ struct TranscriptionResponse: Decodable {
     let language: String?
     /// Whether there is a list of languages, as from `gpt-transcribe`.
     let listsLanguages: Bool
+    /// Where the built-in Whisper has cut a loop.
+    let loops: [Loop]
     /// When somebody speaks in the audio that was sent. The caller sets it to correct the word times.
     var activity: SpeechActivity?
+    /// The words after the caller has added to them. They take the place of the response's own.
+    var amendedTranscript: Transcript?
 
     init(from decoder: any Decoder) throws {
         let response = try decoder.container(keyedBy: CodingKeys.self)
@@ -74,6 +83,7 @@ struct TranscriptionResponse: Decodable {
         logprobs = try response.decodeIfPresent([Token].self, forKey: .logprobs)
         usage = try response.decodeIfPresent(Usage.self, forKey: .usage)
         language = try? response.decode(String.self, forKey: .language)
+        loops = (try? response.decode([Loop].self, forKey: .repeats)) ?? []
         listsLanguages = (try? response.decode([Language].self, forKey: .languages)) != nil
         text = Self.unwrapped(try response.decode(String.self, forKey: .text), segments: segments ?? [])
             .replacing(Self.blankAudio, with: "")
@@ -93,6 +103,7 @@ struct TranscriptionResponse: Decodable {
     }
 
     var transcript: Transcript {
+        if let amendedTranscript { return amendedTranscript }
         let wordsOfSegments = (segments ?? []).flatMap { $0.words ?? [] }
         let listed = [words ?? [], wordsOfSegments]
         // Prefer the list that has probabilities.

@@ -64,21 +64,44 @@ final class WhisperPredictor: Predictor {
         let detected = try await detectLanguage(of: items[0]) {
             sample == chunks ? wav : Data(try await audio.wav(of: sample))
         }
-        var response: TranscriptionResponse = try await reply(
-            to: WhisperProcess.Request(
-                wav: wav, language: WhisperLanguage.requestCode(of: items[0].language),
-                detected: items[0].detectedLanguage ?? detected?.language, prompt: settings.prompt))
+        func transcribe(_ wav: Data) async throws -> TranscriptionResponse {
+            try await reply(
+                to: WhisperProcess.Request(
+                    wav: wav, language: WhisperLanguage.requestCode(of: items[0].language),
+                    detected: items[0].detectedLanguage ?? detected?.language, prompt: settings.prompt))
+        }
+        var response = try await transcribe(wav)
         response.activity = items.activity
+        if let activity = response.activity {
+            response.amendedTranscript = try await MissedSpeech(wav: wav, activity: activity, transcribe: transcribe)
+                .filling(response.transcript)
+        }
         let outcomes =
             draft.map { [$0.outcome(of: response, for: chunks[0])] }
             ?? response.transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome)
-        var result = ModelResponse(outcomes: outcomes)
+        var result = ModelResponse(outcomes: Self.adding(response.loops, to: outcomes, of: chunks))
         if let detected, detected.probability >= Self.minLanguageProbability,
             sample.map(\.duration).reduce(0, +) >= Self.minLanguageSeconds
         {
             result.detectedLanguage = detected.language
         }
         return result
+    }
+
+    /// Gives each answer the parts of the window's loops that lie in its chunk.
+    private static func adding(
+        _ loops: [TranscriptionResponse.Loop], to outcomes: [ModelOutcome], of chunks: [AudioSpan]
+    ) -> [ModelOutcome] {
+        var start = 0.0
+        return zip(outcomes, chunks).map { outcome, chunk in
+            defer { start += chunk.duration }
+            guard case .answer(var answer) = outcome else { return outcome }
+            answer.cutLoops = loops.compactMap {
+                PlaceToCheck(kind: .repeats, start: $0.start - start, end: $0.end - start)
+                    .part(within: 0...chunk.duration)
+            }
+            return .answer(answer)
+        }
     }
 
     /// Asks the model once for each recording, even if a language is stated, because that may be wrong.

@@ -120,7 +120,8 @@ struct ModelRunner: Service {
             instructions: question.judgeInstructions(for: prompted), store: store)
         return try await PredictionLoop(
             predictor, settings: model.settings, policy: Self.retryPolicy,
-            queue: queue.preparingSpeech(for: question, api: model.settings.api, audio: audio),
+            queue: queue.preparingSpeech(
+                for: question, api: model.settings.api, audio: audio, sendsAllChunks: model.sendsAllChunks),
             spent: store.models.modelSpending(in: project.id).cost
         ).run()
     }

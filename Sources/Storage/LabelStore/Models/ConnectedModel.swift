@@ -15,12 +15,15 @@ package struct ConnectedModel: Sendable, Hashable {
     package let quorumURL: String?
     /// Whether new tasks are sent to the model as they arrive.
     package let isAutomatic: Bool
+    /// Whether a transcribing model also gets the chunks in which the chunker found no speech.
+    package let sendsAllChunks: Bool
 
-    package init(settings: ModelSettings, key: Key?, quorumURL: String?, isAutomatic: Bool) {
+    package init(settings: ModelSettings, key: Key?, quorumURL: String?, isAutomatic: Bool, sendsAllChunks: Bool) {
         self.settings = settings
         self.key = key
         self.quorumURL = quorumURL
         self.isAutomatic = isAutomatic
+        self.sendsAllChunks = sendsAllChunks
     }
 
     package var sealedKey: String? {
@@ -39,7 +42,7 @@ extension ConnectedModel: RowRecord {
     static let columns: ColumnList = """
         api, url, name, version, prompt, reasons, label_config, requests_per_minute, concurrency, timeout, batch_size, \
         window_seconds, max_tokens, spending_limit, currency, request_price, audio_price, input_price, output_price, \
-        sealed_key, key_variable, quorum_url, automatic
+        sealed_key, key_variable, quorum_url, automatic, all_chunks
         """
 
     /// The values of `columns`.
@@ -51,6 +54,7 @@ extension ConnectedModel: RowRecord {
             limits.batchSize, limits.window,
             limits.maxTokens, limits.spending, prices.currency, prices.request, prices.audioMinute,
             prices.millionInputTokens, prices.millionOutputTokens, sealedKey, keyVariable, quorumURL, isAutomatic,
+            sendsAllChunks,
         ]
     }
 
@@ -75,6 +79,6 @@ extension ConnectedModel: RowRecord {
         let (sealedKey, keyVariable) = try (row.next(String?.self), row.next(String?.self))
         try self.init(
             settings: settings, key: sealedKey.map(Key.sealed) ?? keyVariable.map(Key.variable), quorumURL: row.next(),
-            isAutomatic: row.next())
+            isAutomatic: row.next(), sendsAllChunks: row.next())
     }
 }

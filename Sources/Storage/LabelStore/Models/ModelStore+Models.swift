@@ -23,6 +23,10 @@ extension ModelStore {
             let values = [project] + model.values
             _ = try db.execute(
                 "INSERT INTO model (project, \(ConnectedModel.columns)) VALUES (\(placeholders(values.count)))", values)
+            if model.sendsAllChunks, previous?.sendsAllChunks != true {
+                // The chunks that were withheld count as empty, and are now to be sent.
+                try db.run("DELETE FROM model_task WHERE project = $1 AND outcome = 'empty'", project)
+            }
             // This ends the worker's claim, so the run is claimed again with the new settings.
             try db.run(
                 "UPDATE model_run SET attempt = attempt + 1 WHERE project = $1 AND state IN ('queued', 'running')",
