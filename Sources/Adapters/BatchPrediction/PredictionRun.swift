@@ -146,7 +146,8 @@ package struct PredictionRun: Sendable {
             summary: PredictionSummary(out: out, model: model), prices: settings.prices, isPaid: predictor.isPaid,
             retriesFailed: retriesFailed, writesPauses: writesPauses, status: status, retries: retries)
         let prepared = queue.preparingSpeech(
-            for: question, api: settings.api, audio: audio, sendsAllChunks: reading.sendsAllChunks)
+            for: question, api: settings.api, audio: audio,
+            withoutSpeech: SpeechlessAudio(sendsAllChunks: reading.sendsAllChunks, isBuiltInModel: localModel != nil))
         do {
             let problem = try await PredictionLoop(
                 predictor, settings: settings, policy: policy, queue: prepared, spent: spent

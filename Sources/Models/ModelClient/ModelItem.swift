@@ -25,6 +25,8 @@ package struct ModelItem: Sendable, Hashable {
     let detectedLanguage: String?
     /// When somebody speaks in the chunk, from its start. `SpeechQueue` sets it.
     package internal(set) var activity: SpeechActivity?
+    /// Whether the chunker found no speech, so that any words are suspect. `SpeechQueue` sets it.
+    var lacksSpeech = false
     /// Where the model's words do not fit the speech, in seconds of the chunk. `SpeechQueue` sets them with the outcome.
     package internal(set) var places: [PlaceToCheck] = []
     /// The chunks of its recording that are best for detecting the language. `SpeechQueue` sets them.

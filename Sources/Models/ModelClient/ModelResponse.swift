@@ -44,7 +44,7 @@ package enum ModelOutcome: Sendable, Hashable {
     case answer(ModelAnswer)
     /// The model has nothing to suggest, for example for silence.
     case empty
-    /// The chunk was not sent, because nobody speaks in it.
+    /// Nobody speaks in the chunk, so it was not sent, or the words that the model invented for it were left out.
     case silent
     case failed(ModelProblem)
 

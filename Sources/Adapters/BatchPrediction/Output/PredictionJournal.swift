@@ -50,7 +50,7 @@ enum PredictionJournal {
         case open
         case predicted
         case empty
-        /// It was not sent, because nobody speaks in it.
+        /// It has no words, because nobody speaks in it.
         case silent
         case failed(ModelProblem.Code)
         /// This run has already come across it. This is never written.

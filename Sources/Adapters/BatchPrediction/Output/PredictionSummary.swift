@@ -45,7 +45,7 @@ package struct PredictionSummary: Sendable, Encodable {
     private(set) var model: String
     var predicted = 0
     var empty = 0
-    /// The empty chunks that were not sent, because nobody speaks in them.
+    /// The chunks that are empty because nobody speaks in them.
     private(set) var silent = 0
     private(set) var failed = 0
     /// The predicted and empty items that earlier runs had answered.
@@ -83,7 +83,7 @@ package struct PredictionSummary: Sendable, Encodable {
         lines += (files ?? []).map { "  \($0.out): \($0.cues) cue\($0.cues == 1 ? "" : "s")" }
         lines += (existing ?? []).map { "  \($0): it exists and was kept; --overwrite replaces it" }
         if silent > 0 {
-            lines.append("Chunks without speech, which were not sent: \(silent) (--all-chunks sends them)")
+            lines.append("Chunks without speech, which got no words: \(silent) (--all-chunks transcribes them)")
         }
         lines += Self.list(warnings.filter { $0.code == .noSpeech }.map { "\($0.recording): \($0.message)" })
         if !places.isEmpty { lines += ["Places to check: \(places.count)"] + Self.list(places.map(\.line)) }

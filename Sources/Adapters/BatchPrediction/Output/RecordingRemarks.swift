@@ -12,7 +12,7 @@ struct RecordingRemarks: Sendable {
 
     struct Warning: Sendable, Encodable {
         enum Code: String, Sendable, Encodable {
-            /// The chunker found no speech, so nothing was sent.
+            /// The chunker found no speech.
             case noSpeech = "no_speech"
             case noWords = "no_words"
             case estimatedTimes = "estimated_times"
@@ -46,7 +46,7 @@ struct RecordingRemarks: Sendable {
         }
     }
 
-    /// One for each recording of which no chunk was sent.
+    /// One for each recording whose chunks are all without speech.
     var noSpeechWarnings: [Warning] {
         recordings.filter(\.isSilent).map {
             Warning(

@@ -16,13 +16,13 @@ struct CheckedChunk {
         // With word times, adjacent chunks are checked together, because a loop or a missed sentence can span a cut.
         var windows: [[CheckedChunk]] = []
         for chunk in zip(items, outcomes).map({ CheckedChunk($0, outcome: $1, form: form) }) {
-            if let last = windows.last?.last, chunk.item.follows(last.item), last.isTimed, chunk.isTimed {
+            if let last = windows.last?.last, chunk.item.follows(last.item), last.joinsWindow, chunk.joinsWindow {
                 windows[windows.count - 1].append(chunk)
             } else {
                 windows.append([chunk])
             }
         }
-        return windows.flatMap { checked($0, form: form) }
+        return windows.flatMap { $0[0].item.lacksSpeech ? [$0[0].checkedWithoutSpeech()] : checked($0, form: form) }
     }
 
     private init(_ item: ModelItem, outcome: ModelOutcome, form: Form) {
@@ -42,7 +42,7 @@ struct CheckedChunk {
         }
     }
 
-    private var isTimed: Bool { transcript?.isTimed == true }
+    private var joinsWindow: Bool { transcript?.isTimed == true && !item.lacksSpeech }
 
     /// Returns nil if the segments have no text, as from a model that only tells speakers apart.
     private static func transcript(ofSegments timing: [TimedText]) -> Transcript? {
@@ -53,6 +53,18 @@ struct CheckedChunk {
                     extent: $0.start...$0.end)
             })
         return transcript.hasSpeech ? transcript : nil
+    }
+
+    /// Leaves out words that a model has invented for music or noise. Any others are listed, and keep their score.
+    private func checkedWithoutSpeech() -> CheckedChunk {
+        guard let transcript, transcript.hasSpeech, let activity = item.activity else { return self }
+        var chunk = self
+        if SpeechCheck(activity).fillsSounds(transcript) {
+            chunk.item.places = [PlaceToCheck(kind: .tooManyWords, start: 0, end: activity.bounds.upperBound)]
+        } else {
+            chunk.outcome = .silent
+        }
+        return chunk
     }
 
     private static func checked(_ window: [CheckedChunk], form: Form) -> [CheckedChunk] {

@@ -17,11 +17,11 @@ struct SpeechCheck {
     /// The letters beyond that pace that are put down to wrong word times, and to speech that the chunker missed.
     private static let toleratedLetters = 60.0
     /// Less speech than this may be a laugh or a hesitation, which models leave out.
-    static let minMissedSeconds = 1.5
+    private static let minMissedSeconds = 1.5
     /// A model may give the words that it invents no time at all.
     private static let minPlaceSeconds = 1.0
 
-    let activity: SpeechActivity
+    private let activity: SpeechActivity
     private let speech: [Range<Double>]
     private let sounds: [Range<Double>]
 
@@ -71,6 +71,14 @@ struct SpeechCheck {
         }
         append(until: activity.bounds.upperBound, accountingFor: 0)
         return Self.runs(of: stretches, exceeding: Self.minMissedSeconds).compactMap(speech.extent)
+    }
+
+    /// Returns whether a transcript could be that of a voice which the chunker took for other sounds.
+    ///
+    /// Such a voice gives words throughout the sounds. For music and noise, a model invents a short phrase or a loop.
+    func fillsSounds(_ transcript: Transcript) -> Bool {
+        sounds.seconds - transcript.words.reduce(0) { $0 + $1.longestSeconds } <= Self.minMissedSeconds
+            && Repetition.all(in: transcript.scalars).isEmpty
     }
 
     /// Returns the stretches that have more words than anybody can say in their speech.

@@ -5,10 +5,24 @@ import TextAlignment
 extension PredictionQueue {
     /// This queue as a `SpeechQueue` if the model transcribes. Other questions may well be about music or silence.
     package func preparingSpeech(
-        for question: ModelQuestion, api: ModelAPI, audio: any ModelAudio, sendsAllChunks: Bool
+        for question: ModelQuestion, api: ModelAPI, audio: any ModelAudio, withoutSpeech: SpeechlessAudio
     ) -> any PredictionQueue {
         guard api == .transcriptions || question.form.kind == .transcription else { return self }
-        return SpeechQueue(self, form: question.form, audio: audio, sendsAllChunks: sendsAllChunks)
+        return SpeechQueue(self, form: question.form, audio: audio, withoutSpeech: withoutSpeech)
+    }
+}
+
+/// What becomes of audio in which the chunker found no speech.
+package enum SpeechlessAudio: Sendable {
+    /// Nothing is sent. Whisper invents words for music and noise, and a tuned Whisper invents whole sentences.
+    case withheld
+    /// The sounds of a recording without any speech are sent, because a server's model may know a voice that the chunker
+    /// does not. Its words are kept only if they fill those sounds.
+    case tried
+    case transcribed
+
+    package init(sendsAllChunks: Bool, isBuiltInModel: Bool) {
+        self = sendsAllChunks ? .transcribed : isBuiltInModel ? .withheld : .tried
     }
 }
 
@@ -19,20 +33,21 @@ private actor SpeechQueue: PredictionQueue {
     private static let minSpeechSeconds = 0.5
     /// In a recording without such a chunk, less speech than this is a note or a noise that resembles a voice.
     private static let minLoneWordSeconds = 0.2
+    private static let maxSilenceDBFS = -60.0
     /// As much as Whisper hears at once.
     private static let languageSampleSeconds = 30.0
 
     private let base: any PredictionQueue
     private let form: Form
     private let audio: any ModelAudio
-    private let sendsAllChunks: Bool
+    private let withoutSpeech: SpeechlessAudio
     private var recordingsWithSpeech: Set<Int64> = []
 
-    init(_ base: any PredictionQueue, form: Form, audio: any ModelAudio, sendsAllChunks: Bool) {
+    init(_ base: any PredictionQueue, form: Form, audio: any ModelAudio, withoutSpeech: SpeechlessAudio) {
         self.base = base
         self.form = form
         self.audio = audio
-        self.sendsAllChunks = sendsAllChunks
+        self.withoutSpeech = withoutSpeech
     }
 
     func nextItems() async throws -> [ModelItem] {
@@ -40,6 +55,7 @@ private actor SpeechQueue: PredictionQueue {
             for index in items.indices { items[index].activity = try await activity(of: items[index]) }
             recordingsWithSpeech.formUnion(
                 items.filter { $0.speechSeconds >= Self.minSpeechSeconds }.compactMap(\.recording))
+            for index in items.indices { items[index].lacksSpeech = lacksSpeech(items[index]) }
             try await skip(items.filter { isSilent($0) })
             items.removeAll { isSilent($0) }
             let samples = Dictionary(grouping: items, by: \.recording).mapValues(Self.languageSample)
@@ -72,11 +88,16 @@ private actor SpeechQueue: PredictionQueue {
         return SpeechActivity(peaks, duration: chunk.duration)
     }
 
-    private func isSilent(_ item: ModelItem) -> Bool {
-        guard !sendsAllChunks, let recording = item.recording, let seconds = item.activity?.speechSeconds else {
-            return false
-        }
+    private func lacksSpeech(_ item: ModelItem) -> Bool {
+        guard withoutSpeech != .transcribed, let recording = item.recording, let seconds = item.activity?.speechSeconds
+        else { return false }
         return recordingsWithSpeech.contains(recording) ? seconds == 0 : seconds < Self.minLoneWordSeconds
+    }
+
+    private func isSilent(_ item: ModelItem) -> Bool {
+        guard item.lacksSpeech, case .audio(let chunk, let recording) = item.content else { return false }
+        return withoutSpeech == .withheld || recordingsWithSpeech.contains(recording)
+            || chunk.peakDBFS < Self.maxSilenceDBFS
     }
 
     private func skip(_ items: [ModelItem]) async throws {

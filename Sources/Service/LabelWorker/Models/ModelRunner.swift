@@ -121,7 +121,8 @@ struct ModelRunner: Service {
         return try await PredictionLoop(
             predictor, settings: model.settings, policy: Self.retryPolicy,
             queue: queue.preparingSpeech(
-                for: question, api: model.settings.api, audio: audio, sendsAllChunks: model.sendsAllChunks),
+                for: question, api: model.settings.api, audio: audio,
+                withoutSpeech: SpeechlessAudio(sendsAllChunks: model.sendsAllChunks, isBuiltInModel: localModel != nil)),
             spent: store.models.modelSpending(in: project.id).cost
         ).run()
     }
