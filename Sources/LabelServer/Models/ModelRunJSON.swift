@@ -24,7 +24,7 @@ struct ModelRunJSON: Codable, Sendable, NamedSchema {
     let predicted: Int
     /// Tasks for which the model had nothing to suggest, such as silence.
     let empty: Int
-    /// Those of the empty tasks that were not sent to the model, because nobody speaks in them.
+    /// The empty tasks that got no words because nobody speaks in them.
     let silent: Int
     /// The number of tasks on which the model failed.
     let failed: Int

@@ -29,7 +29,7 @@ package struct ModelRun: Sendable, Hashable {
     package let finishedAt: Timestamp?
     /// The share of a local model that the run has downloaded, or nil if it needed no download.
     package let downloaded: Double?
-    /// The empty tasks that were not sent, because nobody speaks in them.
+    /// The empty tasks that got no words because nobody speaks in them.
     package let silent: Int
     package let scope: RunScope
     /// The name of its first predictions. It differs from `model` if the model or its instructions changed under way.

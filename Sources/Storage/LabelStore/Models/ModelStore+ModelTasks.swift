@@ -15,7 +15,7 @@ package enum ModelTaskOutcome: Sendable {
     case predicted(
         label: String, score: Double?, words: [WordConfidence], timing: [TimedText], reason: PredictionReason?)
     case empty
-    /// It was not sent, because nobody speaks in it. It counts as empty too.
+    /// It got no words, because nobody speaks in it. It counts as empty too.
     case silent
     case failed(ModelProblem)
 }
