@@ -273,7 +273,7 @@ let package = Package(
         .module("Core/FileHashing", uses: ["QuorumCore", .crypto]),
         .module("Core/Tar"),
         .module("Core/CoreAlgorithms", uses: ["CByteScans", "CSystemCalls"], isComputeHeavy: true),
-        .module("Core/QuorumCore", uses: ["CByteScans"], isComputeHeavy: true),
+        .module("Core/QuorumCore", uses: ["CByteScans", "CSystemCalls"], isComputeHeavy: true),
 
         // C and C++. The large libraries are loaded on first use, through CDynamicLoad.
         .native("ArrowLibrary", uses: ["CParquet"], implements: "CArrow"),

@@ -39,7 +39,7 @@ struct FileCutter: Sendable {
         var original: String { folder + "/original" }
     }
 
-    static let threads = ProcessInfo.processInfo.activeProcessorCount
+    static let threads = Processors.count
 
     let store: LabelStore
     let data: DataDirectory

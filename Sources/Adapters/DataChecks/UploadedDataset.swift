@@ -52,7 +52,7 @@ struct UploadedDataset {
         return try DatasetFiles.load(
             collection, subset: subset,
             roles: file?.roles.overridden(by: upload.namedRoles, hasSplits: hasSplits) ?? upload.namedRoles,
-            references: file?.references ?? [], options: options, threads: ProcessInfo.processInfo.activeProcessorCount)
+            references: file?.references ?? [], options: options, threads: Processors.count)
     }
 }
 

@@ -26,7 +26,7 @@ package struct TaskLookup {
         self.filter = filter
     }
 
-    private var threads: Int { ProcessInfo.processInfo.activeProcessorCount }
+    private var threads: Int { Processors.count }
 
     package func find(text: String) async throws -> LookupOutput {
         var matches = [LookupOutput.Match]()

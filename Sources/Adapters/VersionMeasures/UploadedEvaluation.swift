@@ -57,7 +57,7 @@ package struct UploadedEvaluation {
         options.missing = .init(rawValue: request.missing.rawValue) ?? .refuse
         let audio: any AudioReading = recordings ?? AudioFileReader()
         let settings = MeasureSettings(
-            threads: ProcessInfo.processInfo.activeProcessorCount, exampleLimit: 5, audio: audio)
+            threads: Processors.count, exampleLimit: 5, audio: audio)
         let evaluation = try version.evaluate(models, on: input, options: options, settings: settings)
         try recordings?.checkComplete()
         try AtomicFile.write(evaluation.json(), to: folder.result)

@@ -1,4 +1,5 @@
 internal import Glibc
+import QuorumCore
 
 /// The resident set size of this process, as the kernel reports it.
 struct ResidentMemory: ~Copyable {

@@ -6,6 +6,7 @@
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <malloc.h>
+#include <sched.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/mman.h>
@@ -83,4 +84,12 @@ int forbid_sockets(void) {
     errno = ENOSYS;
     return -1;
 #endif
+}
+
+int allowed_processor_count(void)
+{
+    // One set holds 1,024 processors, and Linux supports 8,192.
+    cpu_set_t allowed[8];
+    if (sched_getaffinity(getpid(), sizeof allowed, allowed) != 0) return (int)sysconf(_SC_NPROCESSORS_ONLN);
+    return CPU_COUNT_S(sizeof allowed, allowed);
 }

@@ -99,7 +99,7 @@ struct EvaluateCommand: AsyncParsableCommand {
             if files.isEmpty, model.isEmpty, prediction != nil, let file = data.file { files = [file] }
             let options = try options(files: model.count + files.count)
             let isSilent = try ReportOptions.check([("--html", html), ("--json", json)])
-            let threads = ProcessInfo.processInfo.activeProcessorCount
+            let threads = Processors.count
             try await data.withInput(threads: threads) { input, recordings, _ in
                 let audio: any AudioReading = recordings ?? AudioFileReader()
                 var settings = MeasureSettings(threads: threads, exampleLimit: examples, audio: audio)

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import QuorumCore
 
 /// The `--threads` option of the export commands.
 struct ThreadOptions: ParsableArguments {
@@ -8,7 +8,7 @@ struct ThreadOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Worker threads; one per processor by default.", valueName: "n"))
     var threads: Int?
 
-    var count: Int { threads ?? ProcessInfo.processInfo.activeProcessorCount }
+    var count: Int { threads ?? Processors.count }
 
     func validate() throws {
         guard let threads, !(1...Self.maxThreads).contains(threads) else { return }

@@ -35,7 +35,7 @@ struct MapReduceReportCommand: ParsableCommand {
                 if !isSilent { output.printSummary(report, update: update) }
                 try output.enforceGate(report, gate)
             }
-            let threads = ProcessInfo.processInfo.activeProcessorCount
+            let threads = Processors.count
             if let whole = try job.collectionJob() {
                 try checkInputs(expected: whole.directInputCount)
                 try finish(try input.isEmpty ? whole.report(plan) : whole.report(on: input, threads: threads))

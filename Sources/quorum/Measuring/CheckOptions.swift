@@ -54,7 +54,7 @@ struct CheckOptions: ParsableArguments {
         let overrides = try thresholds.map { try ThresholdFile.read($0) } ?? [:]
         var settings = MeasureSettings(
             checks: try Self.selected(checks ?? file?.checks),
-            threads: threads ?? ProcessInfo.processInfo.activeProcessorCount,
+            threads: threads ?? Processors.count,
             memory: memory, exampleLimit: examples,
             thresholds: overrides.merging(file?.thresholds ?? [:]) { own, _ in own },
             identityTerms: try (terms ?? file?.terms).map { try WordLists.terms($0) },

@@ -71,7 +71,7 @@ struct InitCommand: AsyncParsableCommand {
 
     /// The text of the file, and what its reader must know.
     private func draft() throws -> (text: String, warnings: [String]) {
-        let threads = ProcessInfo.processInfo.activeProcessorCount
+        let threads = Processors.count
         let source = try DataSource(data, settings: nil, readsSubsets: true)!
         let collection = source.collection
         let start = settingsSource(collection.description)

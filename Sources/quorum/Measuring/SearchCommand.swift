@@ -67,7 +67,7 @@ struct SearchCommand: AsyncParsableCommand {
             try memory.apply(to: InputSize(data, embedding: embedding), json: json)
             guard limit > 0 else { throw CommandFailure("usage", "--limit: \(limit) is too few; give 1 or more") }
             let query = try query()
-            let threads = ProcessInfo.processInfo.activeProcessorCount
+            let threads = Processors.count
             status.show("Reading \(data.source)", fraction: 0)
             let input = try await data.input(threads: threads, vectorColumn: embedding.column)
             let found = try await search(for: query, in: input, threads: threads, status: status)

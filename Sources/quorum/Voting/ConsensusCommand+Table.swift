@@ -52,7 +52,7 @@ extension ConsensusCommand {
         case (.voting(let voting), nil):
             let aggregate = try aggregate(votes, voting)
             let table = ConsensusTable(
-                votes, aggregate.posteriors, threads: ProcessInfo.processInfo.activeProcessorCount)
+                votes, aggregate.posteriors, threads: Processors.count)
             var report = ConsensusReport(method: method.name, table: table, votes: votes)
             if aggregate.rounds > 0 { report.rounds = (aggregate.rounds, aggregate.hasConverged) }
             return (report, { WorkerFindings(votes, aggregate, gold: $0) })

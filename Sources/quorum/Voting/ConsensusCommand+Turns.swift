@@ -15,7 +15,7 @@ extension ConsensusCommand {
         let start = ContinuousClock.now
         let paths = inputs
         let encoding = files.encoding
-        let answers = try parallelMap(paths.count, threads: ProcessInfo.processInfo.activeProcessorCount) { index in
+        let answers = try parallelMap(paths.count, threads: Processors.count) { index in
             Result { try TurnFile(reading: paths[index], encoding: encoding) }
         }.map { try $0.get() }
         let reference = try gold.map { try TurnFile(reading: $0, encoding: encoding) }

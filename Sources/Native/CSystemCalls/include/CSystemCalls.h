@@ -42,3 +42,6 @@ int forbid_sockets(void);
 ///
 /// Returns its descriptor, or -1 with errno set.
 int create_memory_file(void);
+
+/// Returns the number of processors on which the process's main thread may run: sched_getaffinity(2).
+int allowed_processor_count(void);

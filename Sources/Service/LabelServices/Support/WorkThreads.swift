@@ -1,5 +1,5 @@
-import NIOCore
 import NIOPosix
+import QuorumCore
 
 /// Runs tasks whose computing grows with their input, such as decoding, voting and encoding.
 ///
@@ -8,7 +8,7 @@ import NIOPosix
 package final class WorkThreads: TaskExecutor {
     package static let shared = WorkThreads()
 
-    private let pool = NIOThreadPool(numberOfThreads: max(16, 2 * System.coreCount))
+    private let pool = NIOThreadPool(numberOfThreads: max(16, 2 * Processors.count))
 
     private init() { pool.start() }
 

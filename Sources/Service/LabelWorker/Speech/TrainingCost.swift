@@ -1,6 +1,7 @@
 import Foundation
 package import LabelStore
 package import ModelClient
+import QuorumCore
 
 /// The time and disk space that a training needs on this machine. Whisper pads every clip to 30 seconds, so both
 /// depend on the number of clips and not on their length.
@@ -28,7 +29,7 @@ package struct TrainingCost: Sendable {
     package var seconds: Double { exportSeconds + trainingSeconds + testingSeconds }
 
     package init(_ settings: Training.Settings, base: LocalWhisper, trainClips: Int, testClips: Int) {
-        let cores = Double(min(ProcessInfo.processInfo.activeProcessorCount, 16))
+        let cores = Double(min(Processors.count, 16))
         let speed = Self.hasGPU ? 60 : pow(cores, 0.7)
         let scale = Self.operations(of: base.shape) / Self.operations(of: LocalWhisper.all[0].shape) / speed
         let passes = settings.maxSteps.map { $0 * Self.clipsPerStep } ?? settings.epochs * trainClips

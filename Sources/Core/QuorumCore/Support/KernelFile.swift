@@ -1,10 +1,10 @@
 internal import Glibc
 
 /// A short file of figures in `/proc` or `/sys`. One that cannot be read has no lines.
-struct KernelFile {
-    let lines: [Substring]
+package struct KernelFile {
+    package let lines: [Substring]
 
-    init(_ path: String) {
+    package init(_ path: String) {
         lines = withUnsafeTemporaryAllocation(byteCount: 16384, alignment: 8) { buffer in
             let file = open(path, O_RDONLY | O_CLOEXEC)
             guard file >= 0 else { return [] }
@@ -15,8 +15,10 @@ struct KernelFile {
     }
 
     /// The content, if that is one number.
-    var number: Int? { lines.first.flatMap { Int($0) } }
+    package var number: Int? { lines.first.flatMap { Int($0) } }
 
     /// The number on the line that starts with a name.
-    subscript(name: String) -> Int? { lines.first { $0.hasPrefix(name) }.flatMap { Int($0.filter(\.isNumber)) } }
+    package subscript(name: String) -> Int? {
+        lines.first { $0.hasPrefix(name) }.flatMap { Int($0.filter(\.isNumber)) }
+    }
 }
