@@ -17,7 +17,7 @@ final class AnalysisThread: Sendable {
     /// Enqueues a block, waiting if the queue is full.
     ///
     /// - Throws: The error of an earlier block.
-    func process(_ samples: [UInt8], _ layout: SampleLayout, rate: Int) throws(ChunkingError) {
+    func process(_ samples: [UInt8], _ layout: SampleLayout, rate: Int, jumps: [Timeline.Jump]) throws(ChunkingError) {
         try check()
         freeSlots.wait()
         queue.async { [self] in
@@ -25,7 +25,7 @@ final class AnalysisThread: Sendable {
             guard failure.withLock({ $0 == nil }) else { return }
             do throws(ChunkingError) {
                 try analyser.withLock { (analyser) throws(ChunkingError) in
-                    try analyser.process(samples, layout, rate: rate)
+                    try analyser.process(samples, layout, rate: rate, jumps: jumps)
                 }
             } catch {
                 failure.withLock { $0 = error }

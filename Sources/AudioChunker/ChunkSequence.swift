@@ -107,7 +107,7 @@ private final class SourceChunks: Sendable {
         let job = SourceJob(
             chunker: chunker, input: input, folder: folder.path, pathPrefix: "", workers: 1, cancellation: cancellation,
             progress: sequence.progress)
-        content = .audio(try job.cut(streamingTo: nil).0, source)
+        content = .audio(try job.choosingStream().cut(streamingTo: nil).0, source)
     }
 
     /// Returns nil past the end.

@@ -45,8 +45,10 @@ public struct Chunker: Sendable {
     public var detector: SpeechDetector
     /// Whether to write speech probabilities to `speech.csv`. This requires the Silero detector.
     public var writesProbabilities = false
-    /// The zero-based index of the audio stream to read, or nil to let FFmpeg pick the best.
+    /// The zero-based index of the audio stream to read, or nil for the file's default stream.
     public var stream: Int?
+    /// Whether a default stream without speech gives way to a stream with speech, unless `stream` names one.
+    public var prefersSpeech = false
     public var channels = ChannelChoice.mix
     /// The output bit depth. If nil, integer sources deeper than 16 bits get 24, and all others get 16.
     public var depth: BitDepth?
@@ -67,7 +69,7 @@ public struct Chunker: Sendable {
     /// With 1, a single thread decodes, analyses and writes. With more, these steps overlap.
     public var workers: Int
 
-    /// Creates a chunker. If `workers` is nil, it uses one thread per processor.
+    /// Creates a chunker. If `workers` is nil, it uses one thread per core that the process may use.
     public init(
         settings: ChunkingSettings = .default, passages: PassageSettings = .default, format: SoundFormat = .flac,
         detector: SpeechDetector = .energy(), rate: Int? = nil, language: String? = nil, workers: Int? = nil
@@ -78,7 +80,7 @@ public struct Chunker: Sendable {
         self.detector = detector
         self.rate = rate
         self.language = language
-        self.workers = max(1, workers ?? ProcessInfo.processInfo.activeProcessorCount)
+        self.workers = max(1, workers ?? Processors.count)
     }
 
     /// Chunks the inputs on background threads and creates `directory` atomically.

@@ -63,11 +63,10 @@ struct InputCheckpoints: Sendable {
         let detector = if case .silero = chunker.detector { "silero" } else { "energy" }
         // The first part is the version of the key.
         let parts: [Any?] = [
-            "2", chunker.settings, chunker.passages, chunker.format, detector, chunker.writesProbabilities,
+            "3", chunker.settings, chunker.passages, chunker.format, detector, chunker.writesProbabilities,
             chunker.stream, chunker.channels, chunker.depth, chunker.dropSilence, chunker.column, chunker.encoding,
             chunker.rate, chunker.language, chunker.readsPairs, inputs[index].name, inputs[index].kind,
-            inputs[index].cutting,
-            recordings[index], sha256,
+            inputs[index].cutting, chunker.prefersSpeech, recordings[index], sha256,
         ]
         return parts.map { $0.map { String(describing: $0) } ?? "-" }.joined(separator: "\n") + "\n"
     }

@@ -36,8 +36,12 @@ struct RecordingAnalyser {
         self.write = write
     }
 
-    mutating func process(_ samples: [UInt8], _ layout: SampleLayout, rate: Int) throws(ChunkingError) {
+    /// - Parameter jumps: The jumps of the timestamps that the decoder has met since the previous block.
+    mutating func process(
+        _ samples: [UInt8], _ layout: SampleLayout, rate: Int, jumps: [Timeline.Jump]
+    ) throws(ChunkingError) {
         if detector == nil { try begin(layout, rate) }
+        plan?.add(jumps)
         try samples.withUnsafeBufferPointer { (samples) throws(ChunkingError) in
             let bytes = UnsafeRawBufferPointer(samples)
             try spool.append(bytes)

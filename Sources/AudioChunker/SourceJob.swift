@@ -13,6 +13,8 @@ struct SourceJob: Sendable {
     var recording: String?
     /// Whether to write the manifest, the pauses and the whole source's waveform besides the chunks.
     var writesSideFiles = true
+    /// Set by `choosingStream` for a recording with several audio streams.
+    var streamChoice: StreamChoice?
     let cancellation: Cancellation
     let progress: @Sendable (Double) -> Void
 
@@ -29,7 +31,7 @@ struct SourceJob: Sendable {
                     extractPath: writesSideFiles ? "\(folder)/\(ChunkManifest.textFile)" : nil
                 ).split(identity(try sniffer.digest(cancellation)))
             } else {
-                try cutAudio(sniffer)
+                try choosingStream().cutAudio(sniffer)
             }
         guard writesSideFiles else { return manifest }
         try writeFile("\(folder)/\(ChunkManifest.chunksFile)", manifest.chunks.jsonLines())
@@ -131,33 +133,42 @@ struct SourceJob: Sendable {
         guard workers > 1 else {
             let stream = try decoder.run(cancellation: cancellation, progress: reportProgress) {
                 (samples, layout, rate) throws(ChunkingError) in
-                try analyser.process(samples, layout, rate: rate)
+                try analyser.process(samples, layout, rate: rate, jumps: decoder.takeJumps())
             }
             return (file.description, stream, try analyser.finish())
         }
         let thread = AnalysisThread(analyser)
         defer { thread.wait() }
-        let stream = try decoder.run(cancellation: cancellation, progress: reportProgress, into: thread.process)
+        let stream = try decoder.run(cancellation: cancellation, progress: reportProgress) {
+            (samples, layout, rate) throws(ChunkingError) in
+            try thread.process(samples, layout, rate: rate, jumps: decoder.takeJumps())
+        }
         return (file.description, stream, try thread.finish())
     }
 
-    /// The audio stream that was asked for, for this input or for all.
-    var chosenStream: Int? { input.cutting.stream ?? chunker.stream }
+    /// The audio stream to decode, or nil for the default one.
+    var chosenStream: Int? { streamChoice?.chosen ?? input.cutting.stream ?? chunker.stream }
+
+    /// Returns the job with its choice among the recording's audio streams.
+    func choosingStream() throws(ChunkingError) -> SourceJob {
+        var job = self
+        job.streamChoice = try StreamChoice(
+            named: chosenStream, prefersSpeech: chunker.prefersSpeech,
+            meter: SpeechMeter(input: input, detector: chunker.detector, cancellation: cancellation))
+        return job
+    }
 
     private func report(_ source: SourceIdentity, _ recording: CutRecording) -> SourceReport {
         let (file, stream) = (recording.tracks[0].file, recording.tracks[0].stream)
         var warnings = stream.warnings
         if case .energy(let note?) = chunker.detector { warnings.append(Message(verbatim: note)) }
         let streams = file.audioStreams
-        if streams.count > 1, chosenStream == nil {
-            warnings.append(
-                Message("it has \(streams.count) audio streams; stream \(streams.chosen) was cut (numbered from 0)"))
-        }
+        warnings += streamChoice?.warnings ?? []
         return SourceReport(
             kind: .audio, source: source.name, sha256: source.sha256,
             duration: Double(stream.samples) / Double(stream.timeline.sampleRate),
             sampleRate: stream.timeline.sampleRate, channels: stream.channels, stream: streams.chosen,
-            audioStreams: streams.count, bitDepth: stream.layout.depth.rawValue,
+            audioStreams: streams.count, tracks: streamChoice?.tracks, bitDepth: stream.layout.depth.rawValue,
             dropped: recording.mayHaveGaps ? recording.droppedSpans : nil, format: file.format,
             chunks: recording.pieces.count, language: source.language, warningMessages: warnings + recording.warnings,
             decoderErrors: stream.damage.messages)

@@ -29,12 +29,14 @@ struct CutPlanner {
     private let targetLow: Double
     private let targetHigh: Double
     /// The most recently finalised cut (or the start of the recording), followed by all later candidates.
-    private var nodes = [Node(candidate: nil, seconds: 0, cost: 0)]
+    private var nodes: [Node]
     /// The index of the first node within the maximum chunk length of the last node.
     private var firstInRange = 0
 
     /// - Parameter slack: How far `CutRefiner` may later move a cut in either direction, in seconds.
-    init(_ settings: ChunkingSettings, slack: Double) {
+    /// - Parameter firstFrame: Where the first chunk starts.
+    init(_ settings: ChunkingSettings, slack: Double, firstFrame: Int = 0) {
+        nodes = [Node(candidate: nil, seconds: Self.seconds(firstFrame), cost: 0)]
         maximum = settings.maximum - 2 * slack
         minimum = settings.minimum + 2 * slack
         targetLow = max(minimum, settings.maximum / 3)

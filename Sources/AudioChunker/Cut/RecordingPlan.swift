@@ -26,21 +26,27 @@ struct RecordingPlan {
     private let settings: ChunkingSettings
     private let minPause: Double
     private let sampleRate: Int
+    /// How far, in seconds, the refiner may move a planned cut.
+    private let slack: Double
     private var planner: CutPlanner
+    private var jumpCuts: JumpCuts
     private let refiner: CutRefiner
     /// The first sample of the next chunk.
     private var start: Int64 = 0
 
     /// - Parameter minPause: The minimum length in seconds for `pauses`. It does not affect the cuts.
     init(_ settings: ChunkingSettings, minPause: Double, sampleRate: Int) {
-        // How far, in seconds, the refiner may move a planned cut.
-        let slack = min(0.01, settings.maximum / 50)
+        slack = min(0.01, settings.maximum / 50)
         self.settings = settings
         self.minPause = minPause
         self.sampleRate = sampleRate
         planner = CutPlanner(settings, slack: slack)
+        jumpCuts = JumpCuts(sampleRate: sampleRate, maxChunkSeconds: settings.maximum)
         refiner = CutRefiner(sampleRate: sampleRate, slack: slack)
     }
+
+    /// Adds jumps of the timestamps, before the segment that contains them.
+    mutating func add(_ jumps: [Timeline.Jump]) { jumpCuts.add(jumps) }
 
     /// Adds the next segment.
     ///
@@ -48,7 +54,15 @@ struct RecordingPlan {
     mutating func add(_ segment: DetectedSegment, sampleCount: Int64, _ read: Reader) throws(ChunkingError) {
         isSpeech.append(contentsOf: segment.isSpeech)
         record(Pause.all(in: segment, minSeconds: minPause), from: segment.first)
-        for candidate in CutProposer(segment: segment, settings: settings).candidates() { planner.add(candidate) }
+        var candidates = CutProposer(segment: segment, settings: settings).candidates()[...]
+        let end = min(sampleCount, BandLevels.firstSample(ofFrame: segment.frames.upperBound, rate: sampleRate))
+        for jump in jumpCuts.takeCuts(before: end) where jump > start {
+            let frame = SpeechFrames.frame(of: jump, sampleRate)
+            for candidate in candidates.prefix(while: { $0.frame < frame }) { planner.add(candidate) }
+            candidates = candidates.drop { $0.frame <= frame }
+            try cut(atJump: jump, inFrame: frame, read)
+        }
+        for candidate in candidates { planner.add(candidate) }
         try cut(planner.takeFinalCuts(), sampleCount, read)
     }
 
@@ -57,6 +71,18 @@ struct RecordingPlan {
         try cut(planner.finish(frameCount: max(1, isSpeech.count)), sampleCount, read)
         chunks.append(PlannedChunk(samples: start..<sampleCount, cut: .end, cutPause: 0, confidence: 1))
         measureCutPauses()
+    }
+
+    /// Ends a chunk exactly at a jump, and plans what follows as if a recording started there.
+    private mutating func cut(atJump jump: Int64, inFrame frame: Int, _ read: Reader) throws(ChunkingError) {
+        try cut(planner.finish(frameCount: frame + 1), jump, read)
+        let splitsSpeech = isSpeech[frame - 1] && isSpeech[frame]
+        chunks.append(
+            PlannedChunk(
+                samples: start..<jump, cut: splitsSpeech ? .forced : .pause, cutPause: 0,
+                confidence: splitsSpeech ? 0 : 1))
+        start = jump
+        planner = CutPlanner(settings, slack: slack, firstFrame: frame)
     }
 
     /// Corrects `cutPause` for cuts in a silence that spans several segments.

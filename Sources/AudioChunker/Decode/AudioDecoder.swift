@@ -20,6 +20,8 @@ final class AudioDecoder {
 
     /// The minimum size in bytes of an output block. Codec frames can be as short as 20 ms, so they are batched.
     private static let blockLength = 1 << 17
+    /// Further discontinuities of the timestamps are only counted.
+    private static let maxListedDiscontinuities = 10
 
     private let file: MediaFile
     private let converter: SampleConverter
@@ -28,6 +30,8 @@ final class AudioDecoder {
     private var packet: UnsafeMutablePointer<AVPacket>?
     private var frame: UnsafeMutablePointer<AVFrame>?
     private var block: [UInt8] = []
+    private var newJumps: [Timeline.Jump] = []
+    private var discontinuityCount = 0
     private var stream = DecodedStream(timeline: Timeline(sampleRate: 1))
 
     init(
@@ -64,12 +68,14 @@ final class AudioDecoder {
     }
 
     /// Decodes the whole stream and passes it to `sink` in order, in blocks of whole sample frames. Call it once.
+    ///
+    /// - Parameter maxSeconds: Decoding stops after about this much audio.
     func run(
-        cancellation: Cancellation, progress: (Double) -> Void, into sink: Sink
+        maxSeconds: Double = .infinity, cancellation: Cancellation, progress: (Double) -> Void, into sink: Sink
     ) throws(ChunkingError) -> DecodedStream {
         guard let packet else { return stream }
         var packetCount = 0
-        while true {
+        while Double(stream.samples) < maxSeconds * Double(stream.timeline.sampleRate) {
             try cancellation.check(file.path)
             let status = av_read_frame(file.context, packet)
             if status == LIBAV_ERROR_AGAIN { continue }
@@ -96,6 +102,12 @@ final class AudioDecoder {
         try flush(to: sink)
         try validate()
         return stream
+    }
+
+    /// Returns the jumps of the timestamps since the last call. A jump is known before the sink gets its sample.
+    func takeJumps() -> [Timeline.Jump] {
+        defer { newJumps = [] }
+        return newJumps
     }
 
     /// Decodes one packet, or drains the decoder if `packet` is nil.
@@ -154,7 +166,12 @@ final class AudioDecoder {
         let isAfterDamage = stream.damage.end(seconds: seconds)
         let discontinuity = stream.timeline.record(
             sample: nextSample, seconds: seconds, isAfterDamage: isAfterDamage)
-        guard let discontinuity, stream.warnings.count < 100 else { return }
+        guard let discontinuity else { return }
+        if case .jump(let seconds) = discontinuity {
+            newJumps.append(Timeline.Jump(sample: nextSample, seconds: seconds))
+        }
+        discontinuityCount += 1
+        guard discontinuityCount <= Self.maxListedDiscontinuities else { return }
         let time = (stream.timeline.seconds(atStartOf: nextSample) * 1000).rounded() / 1000
         switch discontinuity {
         case .jump(let seconds):
@@ -188,6 +205,9 @@ final class AudioDecoder {
             throw ChunkingError(
                 .undecodable, path: file.path, "no sound could be decoded from its \(file.codecName) stream",
                 remedy: "check that it plays elsewhere and export it again")
+        }
+        if discontinuityCount > Self.maxListedDiscontinuities {
+            stream.warnings.append("the timeline jumps or starts again \(discontinuityCount) times in all")
         }
         stream.warnings += losses.warnings
         if converter.mixesDifference {

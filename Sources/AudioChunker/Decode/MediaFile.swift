@@ -3,6 +3,9 @@ import QuorumCore
 
 /// An open media container and one of its audio streams. Network protocols and playlists are never opened.
 final class MediaFile {
+    /// A stream's title is cut off after this many characters.
+    private static let maxTagLength = 200
+
     /// The name to use in errors.
     let path: String
     let context: UnsafeMutablePointer<AVFormatContext>
@@ -41,9 +44,7 @@ final class MediaFile {
                     .undecodable, path: name, "the streams in this \(Self.formatName(context)) file can't be read",
                     remedy: "check that it plays elsewhere and export it again")
             }
-            let audioIndices = (0..<Int32(context.pointee.nb_streams)).filter {
-                context.pointee.streams[Int($0)]?.pointee.codecpar.pointee.codec_type == AVMEDIA_TYPE_AUDIO
-            }
+            let audioIndices = Self.audioIndices(in: context)
             let requested = try Self.index(of: choice, in: audioIndices, name: name)
             var decoder: UnsafePointer<AVCodec>?
             let index = av_find_best_stream(context, AVMEDIA_TYPE_AUDIO, requested, -1, &decoder, 0)
@@ -67,6 +68,43 @@ final class MediaFile {
     deinit {
         var closing: UnsafeMutablePointer<AVFormatContext>? = context
         avformat_close_input(&closing)
+    }
+
+    /// Returns false if the file's header shows a single audio stream. This is far cheaper than opening the streams.
+    static func mayHaveSeveralAudioStreams(path: String, name: String) throws(ChunkingError) -> Bool {
+        try LibAV.load(for: name)
+        av_log_set_level(AV_LOG_QUIET)
+        let context = try MediaContainer.open("file:" + path, protocols: "file", path: path, name: name)
+        var closing: UnsafeMutablePointer<AVFormatContext>? = context
+        defer { avformat_close_input(&closing) }
+        return context.pointee.ctx_flags & AVFMTCTX_NOHEADER != 0 || audioIndices(in: context).count > 1
+    }
+
+    /// All audio streams, with their speech not yet measured.
+    var audioTracks: [AudioTrack] {
+        Self.audioIndices(in: context).enumerated().map { position, index in
+            func tag(_ key: String) -> String? {
+                av_dict_get(context.pointee.streams[Int(index)]?.pointee.metadata, key, nil, 0)
+                    .map { String(String(cString: $0.pointee.value).unicodeScalars.prefix(Self.maxTagLength)) }
+            }
+            let language = tag("language")
+            return AudioTrack(
+                index: position, title: tag("title") ?? tag("name"), language: language == "und" ? nil : language,
+                speechSeconds: 0)
+        }
+    }
+
+    /// Moves to about this many seconds after the start. If the format cannot seek, reading goes on where it was.
+    func seek(to seconds: Double) {
+        guard let timestamp = Int64(exactly: ((startSeconds + seconds) * Double(AV_TIME_BASE)).rounded()) else {
+            return
+        }
+        _ = av_seek_frame(context, -1, timestamp, AVSEEK_FLAG_BACKWARD)
+    }
+
+    /// The length of the whole file in seconds, which may be an estimate, or nil if it is unknown.
+    var containerDuration: Double? {
+        context.pointee.duration > 0 ? Double(context.pointee.duration) / Double(AV_TIME_BASE) : nil
     }
 
     /// A summary for the report, so that the file can be closed early. An MP4 index takes megabytes per hour.
@@ -112,6 +150,12 @@ final class MediaFile {
         guard let io = context.pointee.pb else { return 0 }
         let size = avio_size(io)
         return size > 0 ? min(1, Double(avio_seek(io, 0, SEEK_CUR)) / Double(size)) : 0
+    }
+
+    private static func audioIndices(in context: UnsafeMutablePointer<AVFormatContext>) -> [Int32] {
+        (0..<Int32(context.pointee.nb_streams)).filter {
+            context.pointee.streams[Int($0)]?.pointee.codecpar.pointee.codec_type == AVMEDIA_TYPE_AUDIO
+        }
     }
 
     /// Maps an index among the audio streams to the container's stream index, or to -1 for the best stream.

@@ -9,6 +9,12 @@ struct Timeline: Sendable, Equatable {
         case newClock
     }
 
+    /// A jump of the timestamps just before a sample.
+    struct Jump: Sendable, Equatable {
+        let sample: Int64
+        let seconds: Double
+    }
+
     /// A sample with a known time. Later samples are timed from it, up to the next anchor.
     private struct Anchor: Sendable, Equatable {
         let sample: Int64
@@ -57,12 +63,12 @@ struct Timeline: Sendable, Equatable {
 
     /// Returns the time in seconds at which `sample` starts.
     func seconds(atStartOf sample: Int64) -> Double {
-        at(sample, after: anchors.last { $0.sample <= sample } ?? anchors.first)
+        at(sample, after: lastAnchor(before: sample + 1))
     }
 
     /// Returns the time at which the previous sample ends. This differs from the start of `sample` only at a jump.
     func seconds(atEndBefore sample: Int64) -> Double {
-        at(sample, after: anchors.last { $0.sample < sample } ?? anchors.first)
+        at(sample, after: lastAnchor(before: sample))
     }
 
     /// Returns the sample that starts nearest to a finite time. It may lie past the end, but never before the start.
@@ -73,6 +79,18 @@ struct Timeline: Sendable, Equatable {
         let offset = ((seconds - anchor.seconds) * Double(sampleRate)).rounded()
         let sample = anchor.sample + Int64(min(max(0, offset), 1e18))
         return index + 1 < anchors.count ? min(sample, anchors[index + 1].sample) : sample
+    }
+
+    /// Returns the last anchor before a sample, or else the first one.
+    ///
+    /// - Complexity: O(log anchors).
+    private func lastAnchor(before sample: Int64) -> Anchor? {
+        var (low, high) = (0, anchors.count)
+        while high - low > 1 {
+            let middle = (low + high) / 2
+            if anchors[middle].sample < sample { low = middle } else { high = middle }
+        }
+        return anchors.isEmpty ? nil : anchors[low]
     }
 
     private func at(_ sample: Int64, after anchor: Anchor?) -> Double {

@@ -15,6 +15,8 @@ public struct SourceReport: Sendable, Equatable, Codable {
     /// The zero-based index of the audio stream that was used, out of `audioStreams`; nil for text.
     public var stream: Int?
     public var audioStreams: Int?
+    /// The audio streams of a file that has several; otherwise nil.
+    public var tracks: [AudioTrack]?
     /// The output bit depth; nil for text.
     public var bitDepth: Int?
     /// What no chunk covers, by channel and in time order; nil if the settings keep everything.
@@ -40,7 +42,7 @@ public struct SourceReport: Sendable, Equatable, Codable {
     enum CodingKeys: String, CodingKey {
         case kind, source, sha256, duration, channels, format, chunks, language
         case warningMessages = "warnings"
-        case stream, dropped, encoding
+        case stream, tracks, dropped, encoding
         case sampleRate = "sample_rate"
         case audioStreams = "audio_streams"
         case bitDepth = "bit_depth"

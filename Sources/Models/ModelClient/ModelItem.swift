@@ -47,11 +47,11 @@ package struct ModelItem: Sendable, Hashable {
         if case .audio(_, let recording) = content { recording } else { nil }
     }
 
-    /// Whether this chunk starts at the sample where `other` ends.
+    /// Whether this chunk starts where `other` ends, with no jump of the timestamps between them.
     func follows(_ other: ModelItem) -> Bool {
         guard case .audio(let span, let recording) = content, case .audio(let previous, recording) = other.content
         else { return false }
-        return span.startSample == previous.endSample
+        return span.startSample == previous.endSample && span.start - previous.end < 0.05
     }
 }
 

@@ -9,6 +9,8 @@ FORWARD(avutil, void, av_log_set_level, (int level), (level))
 FORWARD(avutil, int, av_strerror, (int error, char *text, size_t capacity), (error, text, capacity))
 FORWARD(avutil, int, av_dict_set,
     (AVDictionary **options, const char *key, const char *value, int flags), (options, key, value, flags))
+FORWARD(avutil, AVDictionaryEntry *, av_dict_get,
+    (const AVDictionary *tags, const char *key, const AVDictionaryEntry *after, int flags), (tags, key, after, flags))
 FORWARD(avutil, void, av_dict_free, (AVDictionary **options), (options))
 FORWARD(avutil, AVFrame *, av_frame_alloc, (void), ())
 FORWARD(avutil, void, av_frame_free, (AVFrame **frame), (frame))
@@ -59,6 +61,8 @@ FORWARD(avformat, int, av_find_best_stream,
     (AVFormatContext *file, enum AVMediaType type, int wanted, int related, const AVCodec **decoder, int flags),
     (file, type, wanted, related, decoder, flags))
 FORWARD(avformat, int, av_read_frame, (AVFormatContext *file, AVPacket *packet), (file, packet))
+FORWARD(avformat, int, av_seek_frame,
+    (AVFormatContext *file, int stream, int64_t timestamp, int flags), (file, stream, timestamp, flags))
 FORWARD(avformat, int, avio_read, (AVIOContext *io, unsigned char *to, int count), (io, to, count))
 FORWARD(avformat, int64_t, avio_size, (AVIOContext *io), (io))
 FORWARD(avformat, int64_t, avio_seek, (AVIOContext *io, int64_t offset, int whence), (io, offset, whence))

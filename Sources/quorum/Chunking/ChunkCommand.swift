@@ -48,8 +48,11 @@ struct ChunkCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The number of threads (default: one per processor).", valueName: "n"))
     var jobs: Int?
 
-    @Option(help: ArgumentHelp("The audio stream to cut, counted from 0 (default: the best).", valueName: "n"))
+    @Option(help: ArgumentHelp("The audio stream to cut, counted from 0 (default: one with speech).", valueName: "n"))
     var stream: Int?
+
+    @Flag(help: "Cut the file's default audio stream even if only another stream has speech.")
+    var defaultStream = false
 
     @Option(
         help: ArgumentHelp(
@@ -109,6 +112,7 @@ struct ChunkCommand: AsyncParsableCommand {
         if let jobs, jobs < 1 { throw ValidationError("--jobs \(jobs) is out of range; give 1 or more.") }
         if name != nil, input.count > 1 { throw ValidationError("--name requires a single input.") }
         if let stream, stream < 0 { throw ValidationError("--stream \(stream) is out of range; streams count from 0.") }
+        if stream != nil, defaultStream { throw ValidationError("Give either --stream or --default-stream.") }
         if let dropSilence, !(1...3600).contains(dropSilence) {
             throw ValidationError("--drop-silence \(dropSilence) is out of range; give 1 to 3600 seconds.")
         }
@@ -132,6 +136,7 @@ struct ChunkCommand: AsyncParsableCommand {
                 language: language,
                 workers: jobs)
             chunker.stream = stream
+            chunker.prefersSpeech = !defaultStream
             chunker.channels = channels
             chunker.depth = bits
             chunker.dropSilence = dropSilence

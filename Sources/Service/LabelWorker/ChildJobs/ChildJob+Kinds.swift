@@ -24,7 +24,8 @@ extension ChildJob where Output == Void {
             "--pause=\(project.chunking.pause)",
         ]
         if let medium = project.medium { job.arguments.append("--kind=\(medium.rawValue)") }
-        if let stream = source.cutting.stream { job.arguments.append("--stream=\(stream)") }
+        // A project may label other sounds than speech, and later cuts of the source must find the same stream.
+        job.arguments.append(source.cutting.stream.map { "--stream=\($0)" } ?? "--default-stream")
         if project.form.hasPair { job.arguments.append("--pairs") }
         if let language = source.details.language { job.arguments.append("--language=\(language)") }
         if let segments {
