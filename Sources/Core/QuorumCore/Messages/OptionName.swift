@@ -12,7 +12,8 @@ package enum Surface: String, Sendable {
 
 /// An option that a message names as its fix. The command spells it `--fail-on`, and Python `fail_on=`.
 package enum OptionName: String, Sendable, CaseIterable {
-    case accept, acceptChanges, all, allowDamaged, `as`, audio, checks, cleanFormat, column, compare, config, cut, data,
+    case accept, acceptChanges, all, allChunks, allowDamaged, `as`, audio, checks, cleanFormat, column, compare, config,
+        cut, data,
         detector
     case drop, embed, embedEndpoint, encoding, exactLabels, failOn, features, format, group, header, heard, host, id
     case ignore, ignoreGroups, importFrom, input, keep, kind, label, language, like, limitMemory, maxLoss, maxUpload,
