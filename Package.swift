@@ -39,9 +39,10 @@ let package = Package(
                 "ActiveLearning", "AudioChunker", "AudioImport", "AudioMeasures", "BatchPrediction", "BoundedMemory",
                 "Consensus", "CoreAlgorithms", "CSystemCalls", "DataChecks", "DataGenerator", "DataMeasures",
                 "DatasetReader", "Documents", "DurableFiles", "Exporter", "Importer", "LabelServer", "LabelServices",
-                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "OTLPTracing", "OutboundHTTP",
-                "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO", "Transcripts",
-                "TurnVoting", "VectorSources", "VersionMeasures", "YAMLFiles", .argumentParser, .logging,
+                "LabelStore", "LabelWorker", "MapReduce", "MediaStorage", "ModelClient", "ModelRuntime", "OTLPTracing",
+                "OutboundHTTP", "PictureDecoder", "Publishing", "QuorumCore", "SemanticSimilarity", "TableIO",
+                "Transcripts", "TurnVoting", "VectorSources", "VersionMeasures", "YAMLFiles", .argumentParser, .logging,
+                .nioCore,
             ]),
 
         // The HTTP API and the pages.

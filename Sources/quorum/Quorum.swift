@@ -1,6 +1,8 @@
 import ArgumentParser
 import Foundation
 import LabelWorker
+import ModelRuntime
+import NIOCore
 import QuorumCore
 
 @main
@@ -51,8 +53,17 @@ struct Quorum: AsyncParsableCommand {
         CommandLine.arguments.dropFirst().allSatisfy { ["--version", "--help", "-h", "help"].contains($0) }
     }
 
+    /// Sizes the thread pools that libraries would otherwise size by the host's cores.
+    private static func limitThreads() {
+        LibraryThreads.limit()
+        if ProcessInfo.processInfo.environment["NIO_SINGLETON_GROUP_LOOP_COUNT"] == nil {
+            NIOSingletons.groupLoopCountSuggestion = Processors.count
+        }
+    }
+
     /// Exits with 0 on success, 1 for a failed gate, and 2 for bad usage or input (instead of ArgumentParser's 64).
     static func main() async {
+        limitThreads()
         // If a worker started this process as a job, stop when that worker exits.
         let parent = ParentWatch()
         defer { withExtendedLifetime(parent) {} }

@@ -75,7 +75,7 @@ package struct PythonModel: Sendable {
     private static func start(_ name: String, needing packages: [String], threads: Int?) async throws -> PythonModel? {
         let arguments = ["-c", String(decoding: PackageResources.host_py, as: UTF8.self), name] + packages
         var environment = PythonInterpreters.environment
-        environment["OMP_NUM_THREADS"] = environment["OMP_NUM_THREADS"] ?? threads.map { "\($0)" }
+        if let threads { environment[LibraryThreads.variable] = LibraryThreads.userChoice ?? "\(threads)" }
         for python in try PythonInterpreters.candidates() {
             guard let child = try? LineProcess(python, arguments: arguments, environment: environment) else { continue }
             let model = PythonModel(name: name, interpreter: python, child: child)
