@@ -18,11 +18,13 @@ struct TrainingService: Sendable {
         let base = try await base(named: name, in: project.id)
         let speech = try await store.trainings.labeledSpeech(in: project.id)
         let testClips = Int(Double(speech.clips) * TrainingSplits.defaultTestShare)
+        let usesGPU = await GPUCheck.shared.hasGPU
         let cost = try TrainingCost(
-            TrainingDraft().settings(for: base), base: base, trainClips: speech.clips - testClips, testClips: testClips)
+            TrainingDraft().settings(for: base), base: base, trainClips: speech.clips - testClips, testClips: testClips,
+            usesGPU: usesGPU)
         var plan = TrainingPlanJSON(
             obstacle: nil, installCommand: nil, baseModel: base.name, clips: speech.clips, seconds: speech.seconds,
-            minClips: Self.minClips, estimatedSeconds: Int(cost.seconds), usesGpu: TrainingCost.hasGPU)
+            minClips: Self.minClips, estimatedSeconds: Int(cost.seconds), usesGpu: usesGPU)
         if !settings.allowsTraining {
             plan.obstacle = .turnedOff
         } else if project.form.mainTranscription == nil {
@@ -58,7 +60,8 @@ struct TrainingService: Sendable {
                     + "transcribe more, or freeze a version with a larger training split.")
         }
         guard test.clips > 0 else { throw Self.refusal(.tooLittle, in: plan) }
-        let cost = TrainingCost(options, base: base, trainClips: train.clips, testClips: test.clips)
+        let cost = TrainingCost(
+            options, base: base, trainClips: train.clips, testClips: test.clips, usesGPU: plan.usesGpu)
         let training = try await store.trainings.enqueue(
             options, on: version, export: export.storedJSON(), train: train, test: test,
             validationClips: validation.clips,

@@ -38,7 +38,8 @@ package struct SpeechModels: Sendable {
             return model.name
         }
         let improved = try await trained(in: project).first { try $0.decodedResult()?.outcome == .better }
-        return improved?.model ?? (TrainingCost.hasGPU ? "openai/whisper-small" : "openai/whisper-tiny")
+        if let model = improved?.model { return model }
+        return await GPUCheck.shared.hasGPU ? "openai/whisper-small" : "openai/whisper-tiny"
     }
 
     /// The names and sizes of a trained model's files, sorted by name.

@@ -6,10 +6,6 @@ import QuorumCore
 /// The time and disk space that a training needs on this machine. Whisper pads every clip to 30 seconds, so both
 /// depend on the number of clips and not on their length.
 package struct TrainingCost: Sendable {
-    package static let hasGPU =
-        ["/dev/nvidiactl", "/dev/dxg"].contains { FileManager.default.isReadableFile(atPath: $0) }
-        && !["", "-1"].contains(ProcessInfo.processInfo.environment["CUDA_VISIBLE_DEVICES"])
-
     static let clipsPerStep = 2
     /// What whisper-tiny takes for a clip on one core with AVX2.
     private static let secondsToLearn = 2.3
@@ -28,9 +24,9 @@ package struct TrainingCost: Sendable {
 
     package var seconds: Double { exportSeconds + trainingSeconds + testingSeconds }
 
-    package init(_ settings: Training.Settings, base: LocalWhisper, trainClips: Int, testClips: Int) {
+    package init(_ settings: Training.Settings, base: LocalWhisper, trainClips: Int, testClips: Int, usesGPU: Bool) {
         let cores = Double(min(Processors.count, 16))
-        let speed = Self.hasGPU ? 60 : pow(cores, 0.7)
+        let speed = usesGPU ? 60 : pow(cores, 0.7)
         let scale = Self.operations(of: base.shape) / Self.operations(of: LocalWhisper.all[0].shape) / speed
         let passes = settings.maxSteps.map { $0 * Self.clipsPerStep } ?? settings.epochs * trainClips
         let clips = trainClips + testClips

@@ -29,7 +29,9 @@ struct TrainingJobHandler: Sendable {
         guard let request = try job.options.map({ try ExportRequest(storedJSON: $0) }) else {
             throw CommandFailure.permanent("Data in this version has been erased; run the job again.")
         }
-        let cost = TrainingCost(settings, base: base, trainClips: training.train.clips, testClips: training.test.clips)
+        let cost = TrainingCost(
+            settings, base: base, trainClips: training.train.clips, testClips: training.test.clips,
+            usesGPU: await GPUCheck.shared.hasGPU)
         try await data.withScratchFolder(resuming: job.id) { folder in
             do {
                 try await export(request, to: folder, cost: cost)
