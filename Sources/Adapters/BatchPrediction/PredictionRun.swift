@@ -87,6 +87,9 @@ package struct PredictionRun: Sendable {
         var columns: [SentColumns] = []
         let inputs = try paths.flatMap(finder.inputs).map { input -> PredictionInput in
             try checkFields(of: input)
+            if case .chunks(let path) = input, reading.stream != nil {
+                throw PredictionError("usage", "\(path): it is already cut; leave out --stream", path: path)
+            }
             guard case .table(let path, _) = input else { return input }
             status.show("Checking \(path)", fraction: 0)
             let table = try reading.table(path, for: question)
@@ -185,6 +188,7 @@ package struct PredictionRun: Sendable {
                 ? [chunking.minimum, chunking.maximum, chunking.pause].map { "\($0)" } : [],
         ]
         if settings.asksForReasons { dependencies[PredictionJournal.Header.reasonsSetting] = ["before the answer"] }
+        if let stream = reading.stream { dependencies["audio stream"] = ["\(stream)"] }
         if reading.sendsAllChunks { dependencies["choice of chunks"] = ["all"] }
         if settings.api == .chat, question.hidesFieldNames { dependencies["naming of compared fields"] = ["neutral"] }
         return PredictionJournal.Header(model: model, settings: dependencies)

@@ -87,6 +87,9 @@ struct PredictCommand: AsyncParsableCommand {
             throw ValidationError("The project has its own question; leave out --kind, --labels and --scale.")
         }
         if reading.split != nil, source.version == nil { throw ValidationError("--split requires --version.") }
+        if reading.stream != nil, source.version != nil {
+            throw ValidationError("A version is already cut; leave out --stream.")
+        }
         try validateOutput()
     }
 

@@ -8,6 +8,11 @@ struct PredictionInputOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Language of the inputs, such as en or pt-BR.", valueName: "tag"))
     var language: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The audio stream of each recording, counted from 0 (default: one with speech).", valueName: "n"))
+    var stream: Int?
+
     @Flag(help: "Also transcribe the chunks in which no speech was detected, such as singing.")
     var allChunks = false
 
@@ -37,6 +42,10 @@ struct PredictionInputOptions: ParsableArguments {
 
     @OptionGroup var files: FileOptions
 
+    func validate() throws {
+        if let stream, stream < 0 { throw ValidationError("--stream \(stream) is out of range; streams count from 0.") }
+    }
+
     func settings(for project: Project?) -> InputSettings {
         var columns = ImportColumns()
         if let id { columns.id = id }
@@ -51,6 +60,7 @@ struct PredictionInputOptions: ParsableArguments {
         settings.sendsOnlyText = text != nil
         settings.tables = files.tables
         settings.chunking = project?.chunking ?? .default
+        settings.stream = stream
         settings.sendsAllChunks = allChunks
         return settings
     }

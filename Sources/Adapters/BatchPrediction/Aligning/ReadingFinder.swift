@@ -55,6 +55,7 @@ package struct ReadingFinder {
             defer { try? FileManager.default.removeItem(atPath: scratch) }
             var chunker = Chunker(settings: .default, language: nil)
             chunker.detector = try SpeechDetector.installed()
+            chunker.prefersSpeech = true
             let folder = try await chunker.chunk(recording, .audio, inScratch: scratch, warningTo: status).folder
             items = try Self.items(in: ChunkFolder(folder))
         }

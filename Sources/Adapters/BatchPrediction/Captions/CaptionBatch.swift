@@ -2,6 +2,7 @@ import DatasetReader
 import DurableFiles
 package import Exporter
 import Foundation
+import ModelClient
 import QuorumCore
 
 /// Captions recordings one after the other, each in a file of its own name.
@@ -46,6 +47,8 @@ package struct CaptionBatch {
         var total = PredictionSummary(out: folder ?? paths[0], model: run.settings.predictionName())
         total.existing = all.filter { output(of: $0).isOccupied }.map(\.captions)
         total.files = []
+        let model = run.localModel?.keepLoaded()
+        defer { withExtendedLifetime(model) {} }
         for (index, target) in missing.enumerated() where total.stopped == nil {
             // The limits apply to all recordings together.
             if index > 0, let rate = run.settings.limits.requestsPerMinute {

@@ -93,6 +93,8 @@ actor InputReader {
     private func cut(_ path: String, _ medium: MediaKind) async throws -> ScratchFolder {
         var chunker = Chunker(settings: run.reading.chunking, language: run.reading.language)
         if medium == .audio { chunker.detector = try loadDetector() }
+        chunker.stream = run.reading.stream
+        chunker.prefersSpeech = true
         chunker.encoding = run.reading.tables.encoding
         let cut = try await chunker.chunk(path, medium, inScratch: scratch, warningTo: run.status)
         warnings += cut.warnings

@@ -16,6 +16,8 @@ package struct InputSettings: Sendable {
     package var sendsOnlyText = false
     package var tables = TableOptions()
     package var chunking = ChunkingSettings.default
+    /// The zero-based audio stream of every recording, or nil for one with speech.
+    package var stream: Int?
     /// Whether an ASR model also gets the chunks in which no speech was detected.
     package var sendsAllChunks = false
 

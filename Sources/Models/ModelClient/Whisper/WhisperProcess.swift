@@ -77,3 +77,8 @@ actor WhisperProcess {
         return value
     }
 }
+
+extension LocalWhisper {
+    /// Returns a token. While the token lives, the model stays loaded from one run to the next.
+    package func keepLoaded() -> any Sendable { WhisperProcess.shared(for: self) }
+}
