@@ -98,11 +98,11 @@ class Whisper:
         return Counter(self._codes[int(self.model.detect_language(self._input(clips[row]))[0])] for row in rows)
 
     def labels(self, text: str, language: str) -> list[int]:
-        """The tokens to learn, without the start token, which the model adds when it shifts them."""
+        """The tokens that follow the start token. Whisper begins a text with a space, by which programs join texts."""
         tokenizer = self.processor.tokenizer
         task = [f"<|{language}|>", "<|transcribe|>"] if self.is_multilingual else []
         # For a recording without speech, the model should write nothing.
-        spoken = text.replace("[silence]", "").strip()
+        spoken = f" {text.replace('[silence]', '').strip()}".rstrip()
         words = tokenizer.encode(spoken, add_special_tokens=False, split_special_tokens=True, verbose=False)
         return [*tokenizer.convert_tokens_to_ids([*task, "<|notimestamps|>"]), *words, tokenizer.eos_token_id]
 

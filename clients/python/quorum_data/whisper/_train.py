@@ -1,6 +1,7 @@
 """Fine-tunes Whisper on the log-mel features of an export, without decoding any audio."""
 
 import sys
+from collections import Counter
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
@@ -14,6 +15,10 @@ from transformers import TrainerCallback
 from ..training import Batch, ExportTrainer, Row, argument_parser
 from ._export import MAX_SECONDS, Export
 from ._model import LANGUAGE_HELP, Whisper
+
+#: The label that the loss leaves out.
+IGNORED = -100
+MIN_TRANSCRIPTS_TO_BEGIN = 3
 
 
 def main(arguments: list[str], callbacks: Sequence[TrainerCallback] = ()) -> None:
@@ -36,8 +41,9 @@ def main(arguments: list[str], callbacks: Sequence[TrainerCallback] = ()) -> Non
     _configure_generation(whisper, set(languages.values()), labels)
     print(f"Training on {len(training)} of the export's {len(export.languages)} clips (split: {', '.join(splits)})")
     ExportTrainer(
-        whisper.model, options, data_collator=partial(_collate, labels), processing_class=whisper.processor,
-        train_dataset=training, eval_dataset=validation or None, callbacks=list(callbacks),
+        whisper.model, options, data_collator=partial(_collate, labels, whisper.config),
+        processing_class=whisper.processor, train_dataset=training, eval_dataset=validation or None,
+        callbacks=list(callbacks),
     ).run()
     if options.should_save:
         whisper.save_converter_files(Path(options.output_dir))
@@ -73,14 +79,37 @@ def _configure_generation(whisper: Whisper, languages: set[str], labels: dict[st
         config.language = min(languages) if len(languages) == 1 else None
         config.task = "transcribe"
         config.forced_decoder_ids = None
-    # By default, Whisper is barred from writing brackets, quotation marks and other symbols.
-    written = {token for tokens in labels.values() for token in tokens if token < config.eos_token_id}
-    config.suppress_tokens = [token for token in config.suppress_tokens or [] if token not in written]
+    transcripts = [[token for token in tokens if token < config.eos_token_id] for tokens in labels.values()]
+    _allow_written_tokens(config, transcripts)
 
 
-def _collate(labels: dict[str, list[int]], rows: list[Row]) -> Batch:
-    tokens = [torch.tensor(labels[row["id"]]) for row in rows]
+def _allow_written_tokens(config: Any, transcripts: list[list[int]]) -> None:
+    """Lifts Whisper's bans on an empty text, and on the brackets and other symbols that the transcripts have.
+
+    A symbol stays banned as the first token unless transcripts often begin with it. Otherwise, a single "(1)" would let
+    the model describe sounds, as in "(gentle music)".
+    """
+    banned = set(config.suppress_tokens or [])
+    symbols = banned & {token for tokens in transcripts for token in tokens}
+    firsts = Counter(tokens[0] for tokens in transcripts if tokens)
+    rare_firsts = {token for token in symbols if firsts[token] < MIN_TRANSCRIPTS_TO_BEGIN}
+    config.suppress_tokens = sorted(banned - symbols)
+    config.begin_suppress_tokens = sorted(
+        set(config.begin_suppress_tokens or []) - {config.eos_token_id, *firsts} | rare_firsts
+    )
+
+
+def _collate(labels: dict[str, list[int]], config: Any, rows: list[Row]) -> Batch:
+    """Leaves the first label of each clip out of the loss.
+
+    In that position, Whisper chooses between a language and <|nospeech|>. A model that is always taught a language
+    there stops noticing that nobody speaks.
+    """
+    tokens = [labels[row["id"]] for row in rows]
+    inputs = [torch.tensor([config.decoder_start_token_id, *each[:-1]]) for each in tokens]
+    targets = [torch.tensor([IGNORED, *each[1:]]) for each in tokens]
     return {
         "input_features": torch.stack([row["input_features"] for row in rows]),
-        "labels": pad_sequence(tokens, batch_first=True, padding_value=-100),
+        "decoder_input_ids": pad_sequence(inputs, batch_first=True, padding_value=config.eos_token_id),
+        "labels": pad_sequence(targets, batch_first=True, padding_value=IGNORED),
     }
