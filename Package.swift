@@ -175,8 +175,8 @@ let package = Package(
                 "QuorumCore", "TextAlignment", "Transcripts", .crypto, .httpClient, .nioCore, .nioHTTP1,
             ],
             embeds: [
-                "Whisper/transcribe.py", "Whisper/whisper_folder.py", "Whisper/whisper_model.py",
-                "Whisper/whisper_timing.py",
+                "Whisper/transcribe.py", "Whisper/whisper_doubts.py", "Whisper/whisper_folder.py",
+                "Whisper/whisper_model.py", "Whisper/whisper_search.py", "Whisper/whisper_timing.py",
             ]),
         .module("Models/ModelRuntime", uses: ["DatasetReader", "QuorumCore"], embeds: ["host.py"]),
 

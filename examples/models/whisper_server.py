@@ -21,7 +21,7 @@ from transformers import logging
 from werkzeug.exceptions import BadRequest, HTTPException, RequestEntityTooLarge
 from werkzeug.serving import make_server
 
-from whisper_model import Segment, Whisper
+from whisper_model import Segment, Whisper, text_of
 from whisper_timing import RATE, Array
 
 FORMATS = ("json", "text", "verbose_json")
@@ -57,7 +57,7 @@ def create_app(whisper: Whisper) -> Flask:
         with lock:
             segments = whisper.transcribe(samples, language, request.form.get("prompt"))
 
-        text = "".join(segment.text for segment in segments).strip()
+        text = text_of(segments)
         if response_format == "text":
             return Response(text + "\n", mimetype="text/plain")
         if response_format == "json":
@@ -103,8 +103,9 @@ def details(segments: list[Segment], language: str | None, has_words: bool) -> J
         "segments": [
             {
                 "id": index, "seek": round(segment.start * 100), "start": segment.start, "end": segment.end,
-                "text": segment.text, "tokens": segment.tokens, "temperature": 0.0, "avg_logprob": segment.avg_logprob,
-                "compression_ratio": segment.compression_ratio, "no_speech_prob": segment.no_speech_prob,
+                "text": segment.text, "tokens": segment.attempt.tokens, "temperature": segment.attempt.temperature,
+                "avg_logprob": segment.attempt.avg_logprob, "compression_ratio": segment.compression_ratio,
+                "no_speech_prob": segment.no_speech_prob,
             }
             for index, segment in enumerate(segments)
         ],

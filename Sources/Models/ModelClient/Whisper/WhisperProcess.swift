@@ -31,6 +31,8 @@ actor WhisperProcess {
     private static let inUse = Mutex<[LocalWhisper: Reference]>([:])
     private static let modules = [
         PythonModel.Module("whisper_timing", PackageResources.whisper_timing_py),
+        PythonModel.Module("whisper_doubts", PackageResources.whisper_doubts_py),
+        PythonModel.Module("whisper_search", PackageResources.whisper_search_py),
         PythonModel.Module("whisper_model", PackageResources.whisper_model_py),
         PythonModel.Module("whisper_folder", PackageResources.whisper_folder_py),
         PythonModel.Module("transcribe", PackageResources.transcribe_py),

@@ -14,7 +14,7 @@ from tqdm import tqdm
 from transformers import logging
 
 from whisper_folder import read_folder
-from whisper_model import Whisper
+from whisper_model import Whisper, text_of
 
 # Only data is fetched: no code, and no pickled weights.
 WEIGHTS = "model.safetensors"
@@ -73,8 +73,9 @@ def load(name: str, on_download: Callable[[float], None]) -> Callable[[dict[str,
         else:
             segments = whisper.transcribe(samples, language, request.get("prompt"))
         return {
-            "text": "".join(segment.text for segment in segments).strip(),
+            "text": text_of(segments),
             "words": [asdict(word) for segment in segments for word in segment.words],
+            "repeats": [{"start": each.runaway[0], "end": each.runaway[1]} for each in segments if each.runaway],
         }
 
     return transcribe

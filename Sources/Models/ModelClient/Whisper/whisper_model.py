@@ -1,7 +1,6 @@
 """Transcribes speech with Whisper, and finds each word's time and probability."""
 
 import unicodedata
-import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any
@@ -9,13 +8,19 @@ from typing import Any
 import numpy
 import torch
 from transformers import WhisperForConditionalGeneration, WhisperProcessor
+from transformers.models.whisper.tokenization_whisper import TO_LANGUAGE_CODE
 
+import whisper_doubts as doubts
+from whisper_search import Attempt, Decoder, beam_search, sample
 from whisper_timing import FRAME, RATE, WINDOW, Array, align, pause_near_middle, windows
 
 # The decoder's 448 positions are shared between the prompt and the transcript.
 MAX_TOKENS = 220
 # English takes about 4 tokens a second, Devanagari 12 and Telugu 19. A model that writes more than this repeats itself.
 MAX_TOKENS_PER_SECOND = 50
+TEMPERATURES = (0.2, 0.4, 0.6, 0.8, 1.0)
+# Repeats that have their time in the audio give way only to a text that is 20 times as probable.
+REPEATS_LOGPROB_MARGIN = 3
 
 
 @dataclass(frozen=True)
@@ -36,21 +41,42 @@ class Segment:
     end: float
     language: str
     text: str
-    tokens: list[int]
     words: list[Word]
-    avg_logprob: float
+    attempt: Attempt
     no_speech_prob: float
-    #: Whether the model ended the transcript itself, before the limit of tokens.
-    is_complete: bool
+    loops: list[doubts.Loop]
+    #: The start and the end of the time in which the model looped or ran out of tokens.
+    runaway: tuple[float, float] | None
 
     @property
     def compression_ratio(self) -> float:
-        return len(self.text.encode()) / len(zlib.compress(self.text.encode()))
+        return doubts.compression_ratio(self.text)
 
     @property
-    def is_speech(self) -> bool:
-        """Whisper invents words for silence and noise, but it also estimates whether anybody speaks."""
-        return bool(self.words) and self.no_speech_prob < (0.6 if self.avg_logprob < -1 else 0.9)
+    def is_repetitive(self) -> bool:
+        return bool(self.loops) or self.compression_ratio > doubts.MAX_COMPRESSION_RATIO
+
+    @property
+    def is_improbable(self) -> bool:
+        return self.attempt.avg_logprob < doubts.MIN_AVG_LOGPROB
+
+
+@dataclass(frozen=True)
+class Window:
+    """Up to 30 seconds of audio, ready for the decoder."""
+
+    samples: Array
+    offset: float
+    language: str
+    encoded: Any
+    hearing: doubts.Hearing
+
+    @property
+    def max_tokens(self) -> int:
+        return min(MAX_TOKENS, 5 + MAX_TOKENS_PER_SECOND * len(self.samples) // RATE)
+
+    def rules_out(self, attempt: Attempt) -> bool:
+        return self.hearing.rules_out(attempt.logprob, len(attempt.tokens))
 
 
 class Whisper:
@@ -62,7 +88,10 @@ class Whisper:
             raise ValueError("word times need the alignment_heads of the base model's generation_config.json")
         self.is_multilingual = getattr(self.config, "is_multilingual", False)
         self.languages = sorted(tag.strip("<|>") for tag in self.config.lang_to_id) if self.is_multilingual else ["en"]
-        self.tuned_language: str | None = getattr(self.config, "language", None)
+        # transformers saves a language as it was given: as `hi`, `Hindi` or `<|hi|>`.
+        saved = str(getattr(self.config, "language", None)).lower().strip("<|>")
+        code = TO_LANGUAGE_CODE.get(saved, saved)
+        self.tuned_language: str | None = code if code in self.languages else None
         self._last_encoded: tuple[Array, Any] | None = None
 
     @classmethod
@@ -90,96 +119,143 @@ class Whisper:
 
     @torch.inference_mode()
     def transcribe(self, samples: Array, language: str | None, prompt: str | None) -> list[Segment]:
-        if self.is_multilingual and not (language or self.tuned_language):
-            language, _ = self.detect_language(samples)
-        return self._windows(samples, 0, self._options(language, prompt))
+        return list(self._windows(samples, 0, self._language(samples, language), prompt))
 
     @torch.inference_mode()
     def align(self, samples: Array, language: str | None, text: str, start: float, end: float) -> list[Segment]:
         """Times the words of a known text. A passage that the model cannot take at once is transcribed instead."""
         samples = samples[max(0, round(start * RATE)) : round(end * RATE)]
-        options = self._options(language, None)
-        tokens = self.processor.tokenizer.encode(" " + text, add_special_tokens=False, split_special_tokens=True)
-        if not FRAME <= len(samples) <= WINDOW * FRAME or len(tokens) > 2 * MAX_TOKENS:
-            return self._windows(samples, start, options)
-        encoded = self._encode(samples)
-        opening = self._generate(encoded, 1, options)
-        first = opening.index(self.config.no_timestamps_token_id) + 1
-        return [self._segment(samples, start, encoded, [*opening[:first], *tokens, self.config.eos_token_id])]
+        if len(samples) < FRAME:
+            return []
+        language = self._language(samples, language)
+        tokens = self._tokens(text)
+        if len(samples) > WINDOW * FRAME or len(tokens) > 2 * MAX_TOKENS:
+            return list(self._windows(samples, start, language, None))
+        return [replace(self._segment(self._window(samples, start, language), None, Attempt(tokens)), runaway=None)]
 
-    def _options(self, language: str | None, prompt: str | None) -> dict[str, Any]:
-        """Without a language, a tuned model uses the one that it was saved with, and any other detects it."""
-        options: dict[str, Any] = {"language": language, "task": "transcribe"} if self.is_multilingual else {}
-        if prompt:
-            marker, *tokens = self.processor.get_prompt_ids(prompt, return_tensors="np").tolist()
-            options["prompt_ids"] = torch.tensor([marker, *tokens[-MAX_TOKENS:]], device=self.model.device)
-        return options
+    def _language(self, samples: Array, stated: str | None) -> str:
+        """Without a stated language, a tuned model uses the one that it was saved with, and any other detects it."""
+        if not self.is_multilingual:
+            return "en"
+        return stated or self.tuned_language or self.detect_language(samples)[0]
 
-    def _windows(self, samples: Array, offset: float, options: dict[str, Any]) -> list[Segment]:
-        return [
-            segment
-            for start, end in windows(samples)
-            for segment in self._segments(samples[start:end], offset + start / RATE, options)
-        ]
+    def _windows(self, samples: Array, offset: float, language: str, prompt: str | None) -> Iterator[Segment]:
+        for start, end in windows(samples):
+            yield from self._segments(self._window(samples[start:end], offset + start / RATE, language), prompt)
 
-    def _segments(self, samples: Array, offset: float, options: dict[str, Any]) -> Iterator[Segment]:
-        """Transcribes a window, and then each half of it if the tokens ran out before the speech ended."""
-        plausible_tokens = 5 + MAX_TOKENS_PER_SECOND * len(samples) // RATE
-        encoded = self._encode(samples)
-        sequence = self._generate(encoded, min(MAX_TOKENS, plausible_tokens), options)
-        segment = self._segment(samples, offset, encoded, sequence)
-        if not segment.is_speech:
+    def _segments(self, window: Window, prompt: str | None, has_looped: bool = False) -> Iterator[Segment]:
+        """Transcribes a window, and then each half of it if the model loops or the tokens run out.
+
+        Halves that loop too are not halved again, since every loop costs the full number of tokens.
+        """
+        segment = self._prompted(window, prompt) or self._decode(window, None)
+        if not segment or not segment.words:
             return
-        if segment.is_complete:
+        if not segment.runaway:
             yield segment
-        elif plausible_tokens > MAX_TOKENS:
-            middle = pause_near_middle(samples)
-            yield from self._segments(samples[:middle], offset, options)
-            yield from self._segments(samples[middle:], offset + middle / RATE, options)
-        else:
-            # A model is very sure of the words that it repeats, which would give the worst draft the best score.
-            yield replace(segment, words=[replace(word, probability=0) for word in segment.words])
+        elif window.max_tokens == MAX_TOKENS and not (has_looped and segment.is_repetitive):
+            middle = pause_near_middle(window.samples)
+            for start, end in (0, middle), (middle, len(window.samples)):
+                half = self._window(window.samples[start:end], window.offset + start / RATE, window.language)
+                yield from self._segments(half, prompt, has_looped or segment.is_repetitive)
+        elif not window.hearing.is_doubtful:
+            yield self._cut(window, segment)
+
+    def _prompted(self, window: Window, prompt: str | None) -> Segment | None:
+        """Returns the transcript with the prompt, or None if the prompt may have misled the model."""
+        if not prompt or window.hearing.is_doubtful:
+            return None
+        segment = self._decode(window, prompt)
+        if not segment or not segment.words or segment.is_repetitive:
+            return None
+        if doubts.shares_words(prompt, segment.text):
+            unprompted = beam_search(self._decoder(window, None), window.max_tokens, width=1)
+            if doubts.echoes(prompt, segment.text, self._text(unprompted.tokens)):
+                return None
+        return segment
+
+    def _decode(self, window: Window, prompt: str | None) -> Segment | None:
+        """Searches with beams, and samples further texts if the result is suspect. Returns None if nobody speaks."""
+        attempt = beam_search(self._decoder(window, prompt), window.max_tokens)
+        if window.rules_out(attempt):
+            return None
+        first = self._segment(window, prompt, attempt)
+        # A script with many tokens to a word fills a long window at any temperature.
+        is_full = len(attempt.tokens) == MAX_TOKENS
+        if not first.is_repetitive and (is_full or not (first.runaway or first.is_improbable)):
+            return first
+        samples = sample(self._decoder(window, prompt), window.max_tokens, TEMPERATURES)
+        best = best_of([first, *(self._segment(window, prompt, each) for each in samples if each.is_complete)])
+        return None if window.rules_out(best.attempt) else best
+
+    def _cut(self, window: Window, segment: Segment) -> Segment:
+        """Removes the copies of a phrase that were not spoken, and keeps the time of the runaway."""
+        unheard = {position for loop in segment.loops for copy in loop.unheard for position in copy}
+        tokens = [token for position, token in enumerate(segment.attempt.tokens) if position not in unheard]
+        cut = self._segment(window, None, replace(segment.attempt, tokens=tokens))
+        # A model is very sure of the words that it repeats, which would give the worst draft the best score.
+        return replace(cut, words=[replace(word, probability=0) for word in cut.words], runaway=segment.runaway)
+
+    def _window(self, samples: Array, offset: float, language: str) -> Window:
+        encoded = self._encode(samples)
+        opening = torch.tensor([self._opening(language, None)], device=self.model.device)
+        logits = self.model(encoder_outputs=encoded, decoder_input_ids=opening).logits[0]
+        after_start, first_token = logits[[0, -1]].softmax(dim=-1)
+        no_speech = float(after_start[self.config.no_timestamps_token_id - 1])
+        spoken = after_start[list(self.config.lang_to_id.values())].max() if self.is_multilingual else 1 - no_speech
+        banned = {*(self.config.suppress_tokens or []), *(self.config.begin_suppress_tokens or [])}
+        wordless = first_token[[*banned | {self.config.eos_token_id}]].sum()
+        hearing = doubts.Hearing(no_speech, speech_prob=max(0, float(spoken * (1 - wordless))))
+        return Window(samples, offset, language, encoded, hearing)
 
     def _encode(self, samples: Array) -> Any:
         """Keeps the last result, because a clip is encoded for its language and then for its words."""
-        self.model.set_attn_implementation("sdpa")
         if self._last_encoded is None or not numpy.array_equal(self._last_encoded[0], samples):
             features = self.processor(samples, sampling_rate=RATE, return_tensors="pt").input_features
             self._last_encoded = (samples, self.model.get_encoder()(features.to(self.model.device)))
         return self._last_encoded[1]
 
-    def _generate(self, encoded: Any, max_tokens: int, options: dict[str, Any]) -> list[int]:
-        sequence: list[int] = self.model.generate(
-            encoder_outputs=encoded, max_new_tokens=max_tokens, force_unique_generate_call=True, **options
-        )[0].tolist()
-        return sequence
+    def _opening(self, language: str, prompt: str | None) -> list[int]:
+        """Returns the tokens before the text."""
+        config = self.config
+        marker = self.processor.tokenizer.convert_tokens_to_ids("<|startofprev|>")
+        previous = [marker, *self._tokens(prompt)[-MAX_TOKENS:]] if prompt else []
+        task = [config.lang_to_id[f"<|{language}|>"], config.task_to_id["transcribe"]] if self.is_multilingual else []
+        return [*previous, config.decoder_start_token_id, *task, config.no_timestamps_token_id]
 
-    def _segment(self, samples: Array, offset: float, encoded: Any, sequence: list[int]) -> Segment:
-        start = sequence.index(self.config.decoder_start_token_id)
-        first = sequence.index(self.config.no_timestamps_token_id) + 1
-        tokens = [token for token in sequence[first:] if token < self.config.eos_token_id]
+    def _decoder(self, window: Window, prompt: str | None) -> Decoder:
+        return Decoder(self.model, window.encoded, self._opening(window.language, prompt))
 
+    def _segment(self, window: Window, prompt: str | None, attempt: Attempt) -> Segment:
+        opening, tokens = self._opening(window.language, prompt), attempt.tokens
+        inputs = torch.tensor([opening + tokens], device=self.model.device)
         # A second pass over the finished text gives the probabilities and the attention. Only "eager" reports that.
         self.model.set_attn_implementation("eager")
-        inputs = torch.tensor([sequence[:first] + tokens], device=self.model.device)
-        output = self.model(encoder_outputs=encoded, decoder_input_ids=inputs, output_attentions=True)
-        logprobs = output.logits[0].log_softmax(dim=-1).cpu().numpy()
+        output = self.model(encoder_outputs=window.encoded, decoder_input_ids=inputs, output_attentions=True)
+        self.model.set_attn_implementation("sdpa")
         # Each position predicts the next token. The last one predicts the end, and takes the silence after the speech.
-        chosen = logprobs[numpy.arange(first - 1, len(logprobs)), [*tokens, self.config.eos_token_id]]
-        heads = [output.cross_attentions[layer][0, head, first - 1 :] for layer, head in self.config.alignment_heads]
-        frames = max(len(samples) // FRAME, len(chosen))
+        first = len(opening) - 1
+        logprobs = output.logits[0, first:].log_softmax(dim=-1).cpu().numpy()
+        chosen = logprobs[numpy.arange(len(logprobs)), [*tokens, self.config.eos_token_id]]
+        heads = [output.cross_attentions[layer][0, head, first:] for layer, head in self.config.alignment_heads]
+        frames = max(len(window.samples) // FRAME, len(chosen))
         edges = align(torch.stack(heads)[..., :frames].cpu().numpy())
+        times = [round(window.offset + edge * FRAME / RATE, 2) for edge in edges]
 
-        words = []
-        for text, begin, end in self._words(tokens):
-            since, until = (round(offset + edges[token] * FRAME / RATE, 2) for token in (begin, end))
-            words.append(Word(text, since, until, probability=float(numpy.exp(chosen[begin:end].sum()))))
+        end = window.offset + len(window.samples) / RATE
+        loops = doubts.loops(tokens, edges)
+        runaway = None
+        if loops or not attempt.is_complete:
+            since = min((times[loop.extent.start] for loop in loops), default=window.offset)
+            until = max(times[loop.extent.stop] for loop in loops) if attempt.is_complete else end
+            runaway = (min(since, end), min(until, end))
+        words = [
+            Word(text, times[begin], times[stop], probability=float(numpy.exp(chosen[begin:stop].sum())))
+            for text, begin, stop in self._words(tokens)
+        ]
         return Segment(
-            start=offset, end=offset + len(samples) / RATE, text=self._text(tokens), tokens=tokens, words=words,
-            language=self._text([sequence[start + 1]]).strip("<|>") if self.is_multilingual else "en",
-            avg_logprob=float(chosen.mean()),
-            no_speech_prob=float(numpy.exp(logprobs[start, self.config.no_timestamps_token_id - 1])),
-            is_complete=sequence[-1] == self.config.eos_token_id,
+            start=window.offset, end=end, language=window.language, text=self._text(tokens), words=words,
+            attempt=attempt, no_speech_prob=window.hearing.no_speech_prob, loops=loops, runaway=runaway,
         )
 
     def _words(self, tokens: list[int]) -> Iterator[tuple[str, int, int]]:
@@ -194,8 +270,37 @@ class Whisper:
                 yield text.strip(), begin, end
                 begin = end
 
+    def _tokens(self, text: str) -> list[int]:
+        tokenizer = self.processor.tokenizer
+        return list(tokenizer.encode(" " + text.strip(), add_special_tokens=False, split_special_tokens=True))
+
     def _text(self, tokens: list[int]) -> str:
         return str(self.processor.tokenizer.decode(tokens, clean_up_tokenization_spaces=False))
+
+
+def best_of(segments: list[Segment]) -> Segment:
+    """Returns the transcript without a runaway that has the best average log probability, or else the first one.
+
+    An improbable transcript does not replace the first one, because sampling at a high temperature writes nonsense.
+    """
+    first, *retries = segments
+    sound = [each for each in [first, *(each for each in retries if not each.is_improbable)] if not each.runaway]
+    best = max(sound, key=lambda each: each.attempt.avg_logprob, default=first)
+    if best.is_repetitive:
+        # Repeating raises the average, so the probabilities of the whole texts decide.
+        needed = best.attempt.logprob + REPEATS_LOGPROB_MARGIN
+        rivals = [each for each in sound if not each.is_repetitive and each.attempt.logprob > needed]
+        return max(rivals, key=lambda each: each.attempt.avg_logprob, default=best)
+    return best
+
+
+def text_of(segments: list[Segment]) -> str:
+    """Joins the texts with spaces, except in scripts that have none. A tuned model may not begin its text with one."""
+    joined = ""
+    for text in filter(None, (segment.text.strip() for segment in segments)):
+        is_spaced = joined and not (doubts.is_unspaced(joined[-1]) or doubts.is_unspaced(text[0]))
+        joined += " " + text if is_spaced else text
+    return joined
 
 
 def continues(word: str, token: str) -> bool:

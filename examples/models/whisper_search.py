@@ -1,0 +1,1 @@
+../../Sources/Models/ModelClient/Whisper/whisper_search.py
