@@ -277,6 +277,7 @@ CREATE TABLE caption_file (
     consent TEXT,
     keeps_recording INTEGER NOT NULL DEFAULT 0,
     track INTEGER CHECK (track >= 0),
+    all_chunks INTEGER NOT NULL DEFAULT 0,
     tracks TEXT,
     transcript TEXT,
     places TEXT,

@@ -40,7 +40,7 @@ struct Quorum: AsyncParsableCommand {
                 name: "Internal",
                 subcommands: [
                     DataCheckCommand.self, EvaluationCommand.self, FileFormatsCommand.self, JoinChunksCommand.self,
-                    LearnCommand.self, LookupCommand.self, RecutCommand.self,
+                    LearnCommand.self, LookupCommand.self, PredictSeriesCommand.self, RecutCommand.self,
                 ]),
         ]
     )

@@ -42,7 +42,6 @@ actor FileQueue: PredictionQueue {
     func nextItems() async throws -> [ModelItem] {
         while let page = try await reader.next() {
             try Task.checkCancellation()
-            summary.warnings += await reader.takeWarnings()
             switch page {
             case .unreadable(let failure, let share):
                 summary.add(failure)
@@ -101,7 +100,7 @@ actor FileQueue: PredictionQueue {
         // A recording of which chunks are still to be sent has speech.
         for item in pending.values { note(item, places: []) }
         summary.places = remarks.places
-        summary.warnings += remarks.noSpeechWarnings
+        for warning in remarks.noSpeechWarnings { status.warn(warning) }
         pending = [:]
         file.close()
         summary.stopped = stop
@@ -158,9 +157,10 @@ actor FileQueue: PredictionQueue {
             return
         }
         summary.languageMismatches.append(.init(recording: subject.source, stated: stated, detected: detected))
-        status.print(
-            "warning: \(subject.source): it is transcribed as \(stated), but sounds like \(detected); if that is its "
-                + "language, start over with --language \(detected)")
+        let mismatch: Message =
+            "it is transcribed as \(stated), but sounds like \(detected); if that is its language, start over with "
+            + "\(option: .language, detected)"
+        status.warn(PredictionWarning(.language, mismatch, about: subject.source))
     }
 
     private func showProgress() {

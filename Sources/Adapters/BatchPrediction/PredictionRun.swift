@@ -43,7 +43,9 @@ package struct PredictionRun: Sendable {
         if settings.api == .transcriptions, let language = reading.language {
             let code = WhisperLanguage.requestCode(of: language)
             if code == nil || localModel != nil && code.map(WhisperLanguage.isKnown) == false {
-                status.print("warning: Whisper does not know the language \(language), so the model chooses one")
+                status.warn(
+                    PredictionWarning(
+                        .language, "Whisper does not know the language \(language), so the model chooses one"))
             }
         }
     }
@@ -94,7 +96,7 @@ package struct PredictionRun: Sendable {
             status.show("Checking \(path)", fraction: 0)
             let table = try reading.table(path, for: question)
             let rows = try ids.add(table, at: path, form: question.form)
-            for line in table.skippedRecords { status.print("warning: \(path): \(line)") }
+            for line in table.skippedRecords { status.warn(PredictionWarning(.skipped, "\(line)", about: path)) }
             if let example = table.example { columns.append(SentColumns(example, of: path)) }
             return .table(path, rows: rows)
         }

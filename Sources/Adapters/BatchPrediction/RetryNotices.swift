@@ -10,6 +10,7 @@ package final class RetryNotices: Sendable {
 
     package func report(_ problem: ModelProblem, retryingIn delay: Duration) {
         guard reported.withLock({ $0.insert(problem.code).inserted }) else { return }
-        status.print("warning: \(problem.message) Trying again in \(Int((delay / .seconds(1)).rounded(.up))) s.")
+        let seconds = Int((delay / .seconds(1)).rounded(.up))
+        status.warn(PredictionWarning(.retry, "\(problem.message) Trying again in \(seconds) s."))
     }
 }

@@ -23,6 +23,12 @@ struct CaptionController: Controller {
     private let group = QueryParameter.string("group")
     private let licence = QueryParameter.string("licence")
     private let consent = QueryParameter.string("consent")
+    private let track = QueryParameter.optionalInteger("track", in: Cutting.streams)
+    private let keepRecording = QueryParameter.choice("keep_recording", of: TaskFilterParameters.Switch.self)
+        .ignoringEmptyValue
+    private let allChunks = QueryParameter.choice("all_chunks", of: TaskFilterParameters.Switch.self).ignoringEmptyValue
+    private let maxLineLength = QueryParameter.optionalInteger("max_line_length", in: CaptionLimits.lineLengthRange)
+    private let maxLines = QueryParameter.optionalInteger("max_lines", in: CaptionLimits.linesRange)
     private let format = QueryParameter.choice("format", of: CaptionDownload.self)
 
     var endpoints: [Endpoint] {
@@ -30,16 +36,17 @@ struct CaptionController: Controller {
             .post, "projects/:project/captions", name: "caption_file",
             summary: "Upload a recording or video, and start a job that writes its captions",
             access: .member(.curate, scopes: [.manage]),
-            query: [filename, model, language, group, licence, consent],
+            query: [filename, model, language, group, licence, consent, track, keepRecording, allChunks],
             body: .bytes(),
             response: .json(CaptionFileJSON.self, status: .accepted)
         ) { request, context, bytes in
             let metadata = try UploadMetadata(
                 filename: request[filename], group: request[group], language: request[language],
-                licence: request[licence], consent: request[consent], cut: nil, channels: nil, stream: nil,
-                content: nil,
-                model: nil, author: nil)
-            let job = try await captions.receive(bytes, metadata, model: request[model], from: context)
+                licence: request[licence], consent: request[consent], cut: nil, channels: nil, stream: request[track],
+                content: nil, model: nil, author: nil)
+            let job = try await captions.receive(
+                bytes, metadata, model: request[model], keepsRecording: request[keepRecording] == .true,
+                sendsAllChunks: request[allChunks] == .true, from: context)
             return try await json(of: [store.file(job, in: context.project)])[0]
         }
 
@@ -56,20 +63,23 @@ struct CaptionController: Controller {
             .get, "projects/:project/captions/:job/file", name: "download_captions",
             summary: "Download a file's captions under its own name",
             access: .member(.curate, scopes: [.read]),
-            query: [format],
+            query: [format, maxLineLength, maxLines],
             response: .file("text/plain")
         ) { request, context in
-            try await download(store.file(context.id("job"), in: context.project), as: request[format] ?? .srt)
+            try await download(
+                store.file(context.id("job"), in: context.project), as: request[format] ?? .srt,
+                within: limits(of: request))
         }
 
         Endpoint(
             .get, "projects/:project/caption-archive", name: "download_caption_archive",
             summary: "Download all finished captions as a zip archive",
             access: .member(.curate, scopes: [.read]),
-            query: [format],
+            query: [format, maxLineLength, maxLines],
             response: .file("application/zip")
         ) { request, context in
-            try await archive(of: context.project, as: request[format] ?? .srt).response(to: request)
+            try await archive(of: context.project, as: request[format] ?? .srt, within: limits(of: request)).response(
+                to: request)
         }
 
         Endpoint(
@@ -89,7 +99,13 @@ struct CaptionController: Controller {
         }
     }
 
-    private func download(_ file: CaptionJob, as format: CaptionDownload) async throws -> Response {
+    private func limits(of request: Request) throws -> CaptionLimits {
+        try CaptionLimits(maxLineLength: request[maxLineLength], maxLines: request[maxLines])
+    }
+
+    private func download(_ file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits) async throws
+        -> Response
+    {
         // RFC 8187. Foundation encodes everything outside ASCII, whatever is allowed.
         let allowed = CharacterSet.alphanumerics.union(CharacterSet(charactersIn: ".-_"))
         let name = file.name(as: format).addingPercentEncoding(withAllowedCharacters: allowed) ?? ""
@@ -97,21 +113,29 @@ struct CaptionController: Controller {
             .contentType: "text/plain; charset=utf-8", .cacheControl: "no-store",
             .contentDisposition: "attachment; filename*=UTF-8''\(name)",
         ]
-        let text = try await document(of: file, as: format)
+        let text = try await document(of: file, as: format, within: limits)
         return Response(status: .ok, headers: headers, body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
-    private func archive(of project: ProjectID, as format: CaptionDownload) async throws -> ExportArchive {
+    private func archive(of project: ProjectID, as format: CaptionDownload, within limits: CaptionLimits) async throws
+        -> ExportArchive
+    {
         // Of several captions for one video, the latest get its name without a number.
         let files = try await store.all(in: project).filter { $0.job.state == .done }.reversed()
         guard !files.isEmpty else { throw DomainError.notFound("No captions are ready yet.") }
         let names = CaptionNames.names(for: files.map(\.filename), fileExtension: format.rawValue)
         var texts: [String: String] = [:]
-        for (file, name) in zip(files, names) { texts[name] = try await document(of: file, as: format) }
+        for (file, name) in zip(files, names) { texts[name] = try await document(of: file, as: format, within: limits) }
         return ExportArchive("captions", texts: texts, as: .zip)
     }
 
-    private func document(of file: CaptionJob, as format: CaptionDownload) async throws -> String {
+    private func document(of file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits) async throws
+        -> String
+    {
+        guard limits == CaptionLimits() else {
+            return format.document(
+                of: try await store.transcript(of: file.job.id, in: file.job.project), within: limits)
+        }
         let json = try await store.cues(of: file.job.id)
         return try format.document(of: JSONDecoder().decode([CaptionFile.Entry].self, from: Data(json.utf8)))
     }

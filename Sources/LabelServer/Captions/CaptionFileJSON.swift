@@ -28,6 +28,18 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
     @Nullable var detectedLanguage: String?
     /// The number of cues, once the job is done.
     @Nullable var cues: Int?
+    /// What the decoder and the model warned of, such as damaged parts, several tracks or another language.
+    let warnings: [Message]
+    /// Where the model's words do not fit the speech, in order of time.
+    let places: [PlaceToCheckJSON]
+    /// The audio track that was transcribed, counted from 0. Until the job is done, the one that was chosen, or null.
+    @Nullable var track: Int?
+    /// The file's audio tracks, once the job is done. Empty for a file with a single track.
+    let tracks: [AudioTrackJSON]
+    /// Whether the recording stays on the server with its captions. False once the recording has been deleted.
+    let keepsRecording: Bool
+    /// Whether the model also gets the chunks in which no speech was found.
+    let allChunks: Bool
 
     init(_ file: CaptionJob, job: JobJSON, name: String) {
         id = file.job.id
@@ -41,5 +53,11 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
         consent = file.details.consent
         detectedLanguage = file.detectedLanguage
         cues = file.cueCount
+        warnings = file.warnings
+        places = file.places.map(PlaceToCheckJSON.init)
+        track = file.track
+        tracks = file.tracks.map(AudioTrackJSON.init)
+        keepsRecording = file.keepsRecording
+        allChunks = file.sendsAllChunks
     }
 }

@@ -8,7 +8,7 @@ struct StorageJSON: Codable, Sendable, NamedSchema {
 
     /// The most that the project's uploads may take, in bytes, or null for no limit.
     @Nullable var quota: Int64?
-    /// The number of uploaded files, including those that wait for captions.
+    /// The number of uploaded files, including those that wait for captions or are kept with them.
     let files: Int
     /// Their total size.
     let bytes: Int64

@@ -1,16 +1,16 @@
-import Foundation
+package import Foundation
 import Synchronization
 
 /// A child process that exchanges lines through pipes. Its input ends when this object or this process does, however
 /// that happens. Cancelling a task that waits for it kills it.
-final class LineProcess: Sendable {
+package final class LineProcess: Sendable {
     private let process = Process()
     private let input = Pipe()
     private let output = Pipe()
     /// What has been read beyond the last line.
     private let unread = Mutex(Data())
 
-    init(_ executable: String, arguments: [String], environment: [String: String]) throws {
+    package init(_ executable: String, arguments: [String], environment: [String: String]) throws {
         // Another child must not keep the input open.
         _ = fcntl(input.fileHandleForWriting.fileDescriptor, F_SETFD, FD_CLOEXEC)
         process.executableURL = URL(filePath: executable)
@@ -27,7 +27,7 @@ final class LineProcess: Sendable {
     }
 
     /// If the child has ended, `nextLine` says so.
-    func send(_ line: Data) async {
+    package func send(_ line: Data) async {
         await onOwnThread {
             // Writing to a dead child would end this process. A blocked signal is discarded with its thread.
             var signals = sigset_t()
@@ -38,8 +38,21 @@ final class LineProcess: Sendable {
     }
 
     /// Nil if the child has ended.
-    func nextLine() async -> Data? {
+    package func nextLine() async -> Data? {
         await onOwnThread { self.unread.withLock { self.readLine(after: &$0) } }
+    }
+
+    package var isRunning: Bool { process.isRunning }
+
+    /// Ends the child's input, and waits until the child has ended.
+    ///
+    /// - Returns: The child's exit code, or the number of the signal that ended it.
+    package func end() async -> (number: Int32, isSignal: Bool) {
+        await onOwnThread {
+            try? self.input.fileHandleForWriting.close()
+            self.process.waitUntilExit()
+            return (self.process.terminationStatus, self.process.terminationReason == .uncaughtSignal)
+        }
     }
 
     private func readLine(after unread: inout Data) -> Data? {

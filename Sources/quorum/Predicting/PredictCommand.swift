@@ -123,14 +123,15 @@ struct PredictCommand: AsyncParsableCommand {
     func run() async throws {
         if reading.trainingTest { BackgroundPriority.adopt() }
         let status = StatusLine(isShown: !json, printsLines: progress)
-        let work = Task { try await predict(status) }
+        let log = WarningLog(status)
+        let work = Task { try await predict(log) }
         let signals = SignalWatch([SIGINT, SIGTERM]) {
             // The first signal waits for responses that are on their way, since they are billed either way.
             if work.isCancelled { _exit(128 + SIGINT) }
             work.cancel()
         }
         defer { signals.stop() }
-        let summary: PredictionSummary
+        var summary: PredictionSummary
         do {
             summary = try await work.value
         } catch {
@@ -140,13 +141,14 @@ struct PredictCommand: AsyncParsableCommand {
             try failure.stopped(by: signals.received).report(json: json)
         }
         status.finish()
+        summary.warnings = log.entries
         print(json ? try CommandOutput.json(summary, keys: .convertToSnakeCase) : summary.text)
         if let stop = summary.stopped { status.print("error: " + stop.message) }
         if summary.stopped == .cancelled { throw ExitCode(128 + (signals.received ?? SIGINT)) }
         guard summary.isComplete else { throw ExitCode(1) }
     }
 
-    private func predict(_ status: StatusLine) async throws -> PredictionSummary {
+    private func predict(_ status: WarningLog) async throws -> PredictionSummary {
         guard let data = source.data, let name = source.project else {
             return try await perform(makeRun(for: nil, status))
         }
@@ -186,7 +188,7 @@ struct PredictCommand: AsyncParsableCommand {
     }
 
     private func makeRun(
-        for project: Project?, instructions: String? = nil, judges: [JudgeVersion] = [], _ status: StatusLine
+        for project: Project?, instructions: String? = nil, judges: [JudgeVersion] = [], _ status: WarningLog
     ) throws
         -> PredictionRun
     {

@@ -5,7 +5,7 @@ import QuorumCore
 extension PredictionRun {
     init(
         model: ModelOptions, limits: ModelLimitOptions, question: ModelQuestion = .transcription,
-        reading: InputSettings, out: String, retriesFailed: Bool, status: StatusLine
+        reading: InputSettings, out: String, retriesFailed: Bool, status: any PredictionStatus
     ) throws {
         var settings = try model.settings(for: question)
         settings.limits = limits.limits

@@ -35,7 +35,7 @@ package struct ReadingFinder {
             throw PredictionError(
                 "usage", "\(transcript): it has no chunks; give the recording, or its chunk folder, after the text")
         }
-        for note in file.notes { status.print("warning: \(transcript): \(note)") }
+        for note in file.notes { status.warn(PredictionWarning(.skipped, "\(note)", about: transcript)) }
         let chunks = try await chunks(of: recording)
         let own = try choose(file.transcripts.map { ($0.recording ?? "", $0) }, in: transcript, like: chunks[0].source)
         let heard = own.segments.flatMap { segment in
@@ -56,7 +56,7 @@ package struct ReadingFinder {
             var chunker = Chunker(settings: .default, language: nil)
             chunker.detector = try SpeechDetector.installed()
             chunker.prefersSpeech = true
-            let folder = try await chunker.chunk(recording, .audio, inScratch: scratch, warningTo: status).folder
+            let folder = try await chunker.chunk(recording, .audio, inScratch: scratch, warningTo: status)
             items = try Self.items(in: ChunkFolder(folder))
         }
         let recordings = Dictionary(grouping: items.map(\.subject).filter(\.isRecording), by: \.sha256)

@@ -23,6 +23,8 @@ package struct CaptionBatch {
         }
 
         func print(_ line: String) { whole.print(line) }
+
+        func warn(_ warning: PredictionWarning) { whole.warn(warning) }
     }
 
     private let folder: String?
@@ -56,7 +58,8 @@ package struct CaptionBatch {
             }
             var part = run
             part.settings.limits.spending = run.settings.limits.spending.map { $0 - total.usage.cost }
-            part.status = PartStatus(whole: run.status, index: index, count: missing.count)
+            let log = WarningLog(PartStatus(whole: run.status, index: index, count: missing.count))
+            part.status = log
             try FolderTree.makeParent(of: target.captions)
             let summary = try await output(of: target).writeIfComplete(target.recording, with: part)
             total.add(summary)
@@ -64,10 +67,12 @@ package struct CaptionBatch {
                 total.files?.append(
                     .init(
                         recording: target.recording, out: target.captions, cues: cues.count, places: summary.places,
-                        warnings: summary.warnings))
+                        warnings: log.entries))
             } else {
-                run.status.print(
-                    "warning: \(target.recording): it has no captions, because it was not fully transcribed")
+                run.status.warn(
+                    PredictionWarning(
+                        .incomplete, "it has no captions, because it was not fully transcribed", about: target.recording
+                    ))
             }
         }
         return total

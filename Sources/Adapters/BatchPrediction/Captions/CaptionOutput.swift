@@ -4,6 +4,7 @@ import DurableFiles
 package import Exporter
 import FileHashing
 import Foundation
+import LabelStore
 import ModelClient
 import QuorumCore
 
@@ -59,34 +60,32 @@ package struct CaptionOutput {
         run.writesPauses = true
         var summary = try await run.perform(on: [recording])
         guard summary.isComplete else { return summary }
-        let file = CaptionFile(
-            at: path, chunks: try passages(of: recording),
-            language: run.reading.language ?? summary.detectedLanguages.keys.first, limits: limits)
+        let transcript = CaptionTranscript(
+            chunks: try chunks(of: recording), language: run.reading.language ?? summary.detectedLanguages.keys.first)
+        let file = CaptionFile(at: path, of: transcript, limits: limits)
         try save(file.text)
         for leftover in [predictions, predictions + PredictionJournal.suffix] { unlink(leftover) }
-        func warn(_ code: RecordingRemarks.Warning.Code, _ message: String) {
-            let warning = RecordingRemarks.Warning(recording: recording, code: code, message: message)
-            summary.warnings.append(warning)
-            run.status.print(warning.line)
+        if file.cues.isEmpty, summary.silent < summary.empty {
+            run.status.warn(PredictionWarning(.noWords, "the model heard no speech", about: recording))
         }
-        if file.cues.isEmpty, summary.silent < summary.empty { warn(.noWords, "the model heard no speech") }
         if file.estimatedChunks > 0 {
-            warn(
-                .estimatedTimes,
-                "the model gave no word times for \(file.estimatedChunks) of the chunks, so their cues are "
-                    + "divided at estimated times")
+            let estimate: Message =
+                "the model gave no word times for \(file.estimatedChunks) of the chunks, so their cues are divided at "
+                + "estimated times"
+            run.status.warn(PredictionWarning(.estimatedTimes, estimate, about: recording))
         }
+        if Surface.current == .server { summary.transcript = transcript.stored }
         summary.out = path
         summary.cues = file.cues
         return summary
     }
 
-    private func passages(of recording: String) throws -> [CaptionFile.Passage] {
+    private func chunks(of recording: String) throws -> [CaptionTranscript.Chunk] {
         // An interrupted run may have been given another recording.
         let sha256 = try Self.sha256(of: recording)
         let rows = FilePattern.exists(predictions) ? try PredictedChunk.rows(of: predictions) ?? [] : []
         return rows.filter { $0.subject.sha256 == sha256 }.sorted { $0.transcript.start < $1.transcript.start }
-            .map { CaptionFile.Passage($0.transcript, words: $0.timing, pauses: $0.subject.pauses ?? []) }
+            .map { .init($0.transcript, words: $0.timing, pauses: $0.subject.pauses ?? [], score: $0.score) }
     }
 
     /// The list that `quorum chunk` wrote stands for its recording.

@@ -57,12 +57,10 @@ extension Chunker {
     /// Cuts a file into a new temporary folder, for `ChunkFolder` to read.
     func chunk(
         _ path: String, _ medium: MediaKind, inScratch scratch: String, warningTo status: any PredictionStatus
-    ) async throws -> (folder: ScratchFolder, warnings: [RecordingRemarks.Warning]) {
+    ) async throws -> ScratchFolder {
         let folder = try ScratchFolder(in: scratch, purpose: "cut")
         let reports = try await chunk([ChunkInput(path: path, kind: medium)], into: folder.path + "/chunks")
-        let warnings = reports.flatMap { $0.warnings + $0.decoderErrors.map { "damaged " + $0 } }
-            .map { RecordingRemarks.Warning(recording: path, code: .chunking, message: $0) }
-        for warning in warnings { status.print(warning.line) }
-        return (folder, warnings)
+        for problem in reports.flatMap(\.problems) { status.warn(PredictionWarning(.chunking, problem, about: path)) }
+        return folder
     }
 }

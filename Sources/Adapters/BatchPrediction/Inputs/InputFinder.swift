@@ -91,7 +91,9 @@ package struct InputFinder {
         guard !inputs.isEmpty else { throw unsuitable(folder) }
         if inputs.count < candidates.count {
             let skipped = candidates.count - inputs.count
-            status.print("warning: \(folder): files skipped because the question does not apply: \(skipped)")
+            status.warn(
+                PredictionWarning(
+                    .skipped, "files skipped because the question does not apply: \(skipped)", about: folder))
         }
         return inputs
     }

@@ -31,7 +31,6 @@ actor InputReader {
     private var inputs: ArraySlice<PredictionInput>
     private var current: (cursor: Cursor, name: String, count: Int)?
     private var detector: SpeechDetector?
-    private var warnings: [RecordingRemarks.Warning] = []
 
     init(_ inputs: [PredictionInput], ids: ItemIDs, for run: PredictionRun, scratch: String) {
         self.inputs = inputs[...]
@@ -65,12 +64,6 @@ actor InputReader {
         return .items(items)
     }
 
-    /// Returns the chunker's warnings since the last call. They have been printed already.
-    func takeWarnings() -> [RecordingRemarks.Warning] {
-        defer { warnings = [] }
-        return warnings
-    }
-
     private func open(_ input: PredictionInput) async throws {
         switch input {
         case .table(let path, let rows):
@@ -96,9 +89,7 @@ actor InputReader {
         chunker.stream = run.reading.stream
         chunker.prefersSpeech = true
         chunker.encoding = run.reading.tables.encoding
-        let cut = try await chunker.chunk(path, medium, inScratch: scratch, warningTo: run.status)
-        warnings += cut.warnings
-        return cut.folder
+        return try await chunker.chunk(path, medium, inScratch: scratch, warningTo: run.status)
     }
 
     private func loadDetector() throws -> SpeechDetector {
@@ -106,7 +97,7 @@ actor InputReader {
         var installed = try SpeechDetector.installed()
         // Say this once, not for every recording.
         if case .energy(let note?) = installed {
-            run.status.print("warning: " + note)
+            run.status.warn(PredictionWarning(.chunking, Message(verbatim: note)))
             installed = .energy()
         }
         detector = installed
@@ -129,7 +120,8 @@ actor InputReader {
             let examples = try await store.versions.examples(of: version.id, ordinals: ordinals)
             let withheld = try await store.labeling.privateTasks(among: examples.map(\.label.task))
             if !withheld.isEmpty {
-                run.status.print("warning: \(withheld.count) of the examples are private, and are not sent")
+                run.status.warn(
+                    PredictionWarning(.skipped, "\(withheld.count) of the examples are private, and are not sent"))
             }
             return examples.filter { !withheld.contains($0.label.task) }
                 .compactMap { example in item(for: example).map { (source: example.source.id, item: $0) } }

@@ -1,4 +1,5 @@
 import DatasetReader
+import LabelStore
 import ModelClient
 import QuorumCore
 
@@ -12,7 +13,8 @@ struct PredictedChunk {
     /// The middle of each word, or else the transcript.
     let heard: [TimedText]
     /// The words that have a start and an end.
-    let timing: [TimedText]
+    let timing: [CaptionTranscript.Word]
+    let score: Double?
 
     /// - Returns: nil if the file is not from `quorum predict`.
     static func rows(of path: String) throws -> [PredictedChunk]? {
@@ -41,17 +43,20 @@ struct PredictedChunk {
             [start, end].allSatisfy(Self.seconds.contains)
         else { return nil }
         let entries = row["words"]?.elements ?? []
-        func words(from first: String, to last: String, kind: TimedText.Kind) -> [TimedText] {
+        func words(from first: String, to last: String, kind: TimedText.Kind) -> [CaptionTranscript.Word] {
             entries.compactMap { entry in
                 let times = [first, last].compactMap { entry[$0]?.numeral.flatMap(Double.init) }
                 guard let word = entry["word"]?.text, times.count(where: Self.seconds.contains) == 2 else { return nil }
-                return TimedText(word, start: times[0], end: times[1], kind: kind)
+                return CaptionTranscript.Word(
+                    TimedText(word, start: times[0], end: times[1], kind: kind),
+                    confidence: entry["confidence"]?.finiteNumber)
             }
         }
-        let middles = words(from: "time", to: "time", kind: .estimatedWord)
+        let middles = words(from: "time", to: "time", kind: .estimatedWord).map(\.timed)
         self.subject = subject
         transcript = TimedText(label, start: start, end: end, kind: .cue)
         timing = words(from: "start", to: "end", kind: .word)
+        score = row["score"]?.finiteNumber
         // Without a time for each word, the chunk's own times still tell where its words belong.
         heard = !middles.isEmpty && middles.count == entries.count ? middles : [transcript]
     }

@@ -35,7 +35,7 @@ package struct PredictionSummary: Sendable, Encodable {
         let out: String
         let cues: Int
         let places: [RecordingRemarks.Place]
-        let warnings: [RecordingRemarks.Warning]
+        let warnings: [PredictionWarning]
     }
 
     /// The most places, and recordings without speech, that the text lists.
@@ -59,6 +59,8 @@ package struct PredictionSummary: Sendable, Encodable {
     package var stopped: Stop?
     /// Set if the output is a file of captions.
     var cues: [CaptionFile.Entry]?
+    /// The stored form of the `CaptionTranscript` behind the cues, if a server asked for the captions.
+    var transcript: String?
     /// The captions that this run wrote for several recordings, and those that it left because they exist.
     var files: [CaptionedFile]?
     var existing: [String]?
@@ -66,7 +68,8 @@ package struct PredictionSummary: Sendable, Encodable {
     var detectedLanguages: [String: Int] = [:]
     var languageMismatches: [LanguageMismatch] = []
     var places: [RecordingRemarks.Place] = []
-    var warnings: [RecordingRemarks.Warning] = []
+    /// Everything that the run has warned of. The command takes these from its `WarningLog`.
+    package var warnings: [PredictionWarning] = []
 
     init(out: String, model: String) {
         self.out = out
@@ -85,7 +88,7 @@ package struct PredictionSummary: Sendable, Encodable {
         if silent > 0 {
             lines.append("Chunks without speech, which got no words: \(silent) (--all-chunks transcribes them)")
         }
-        lines += Self.list(warnings.filter { $0.code == .noSpeech }.map { "\($0.recording): \($0.message)" })
+        lines += Self.list(warnings.filter { $0.code == .noSpeech }.map(\.text))
         if !places.isEmpty { lines += ["Places to check: \(places.count)"] + Self.list(places.map(\.line)) }
         if !detectedLanguages.isEmpty {
             lines.append("Detected language: " + detectedLanguages.keys.sorted().joined(separator: ", "))
@@ -125,7 +128,6 @@ package struct PredictionSummary: Sendable, Encodable {
         usage += other.usage
         languageMismatches += other.languageMismatches
         places += other.places
-        warnings += other.warnings
         detectedLanguages.merge(other.detectedLanguages, uniquingKeysWith: +)
         for failure in other.failures { add(failure) }
         stopped = other.stopped

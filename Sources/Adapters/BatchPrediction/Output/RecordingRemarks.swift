@@ -10,23 +10,6 @@ struct RecordingRemarks: Sendable {
         let end: Double
     }
 
-    struct Warning: Sendable, Encodable {
-        enum Code: String, Sendable, Encodable {
-            /// The chunker found no speech.
-            case noSpeech = "no_speech"
-            case noWords = "no_words"
-            case estimatedTimes = "estimated_times"
-            /// The chunker has a remark on the file.
-            case chunking
-        }
-
-        let recording: String
-        let code: Code
-        let message: String
-
-        var line: String { "warning: \(recording): \(message)" }
-    }
-
     private struct Recording {
         let name: String
         var places: [PlaceToCheck] = []
@@ -47,12 +30,12 @@ struct RecordingRemarks: Sendable {
     }
 
     /// One for each recording whose chunks are all without speech.
-    var noSpeechWarnings: [Warning] {
+    var noSpeechWarnings: [PredictionWarning] {
         recordings.filter(\.isSilent).map {
-            Warning(
-                recording: $0.name, code: .noSpeech,
-                message: "no speech was found, so it has no words; if it has a song or a faint voice, start over with "
-                    + "--all-chunks")
+            PredictionWarning(
+                .noSpeech,
+                "no speech was found, so it has no words; if it has a song or a faint voice, start over with "
+                    + "\(option: .allChunks)", about: $0.name)
         }
     }
 

@@ -41,9 +41,12 @@ extension ChildJob where Output == Void {
     }
 
     /// Cuts a recording that is to get captions.
-    static func chunkForCaptions(_ input: String, to output: String) -> Self {
+    ///
+    /// - Parameter track: If nil, the chunker takes the track with speech.
+    static func chunkForCaptions(_ input: String, track: Int?, to output: String) -> Self {
         var job = chunk(input, called: captionedName, to: output)
         job.arguments.append("--kind=audio")
+        if let track { job.arguments.append("--stream=\(track)") }
         job.filename = captionedName
         job.isResumable = true
         return job
@@ -221,7 +224,7 @@ extension ChildJob where Output == TrainingResult {
 extension ChildJob where Output == CaptionSummary {
     /// Transcribes the chunks in the manifest `input`, and makes captions of that.
     static func caption(
-        _ input: String, to output: String, model: String, language: String?, prompt: String?,
+        _ input: String, of file: CaptionJob, to output: String, model: String, prompt: String?,
         variables: [String: String]
     ) -> Self {
         let arguments = ["predict", input, "--model=\(model)", "--out=\(output)", "--progress", "--json"]
@@ -235,7 +238,8 @@ extension ChildJob where Output == CaptionSummary {
             }
             throw CommandFailure("incomplete", problem.message)
         }
-        if let language { job.arguments.append("--language=\(language)") }
+        if let language = file.details.language { job.arguments.append("--language=\(language)") }
+        if file.sendsAllChunks { job.arguments.append("--all-chunks") }
         if let prompt { job.arguments.append("--prompt=\(prompt)") }
         job.variables = variables
         job.isResumable = true
@@ -309,8 +313,12 @@ extension ChildJob {
 struct CaptionSummary: Decodable {
     struct Mismatch: Decodable { let detected: String }
     struct Problem: Decodable { let message: String }
+    struct Warning: Decodable { let message: Message }
 
     let cues: [CaptionFile.Entry]?
+    let transcript: String?
+    let places: [PlaceToCheck]
+    let warnings: [Warning]
     let languageMismatches: [Mismatch]?
     let failures: [Problem]?
     let stopped: Problem?

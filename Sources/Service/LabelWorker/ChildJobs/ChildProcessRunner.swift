@@ -38,6 +38,13 @@ package enum ChildArguments {
     }
 }
 
+/// A job's command line, and the files that get its standard output and standard error.
+package struct ChildRequest: Codable, Sendable {
+    package let commandLine: [String]
+    package let outputPath: String
+    package let errorPath: String
+}
+
 /// Runs jobs as child processes, each with no more than the credentials that it needs, and within its limits.
 package struct ChildProcessRunner: Sendable {
     /// The time between SIGTERM and SIGKILL.
@@ -57,12 +64,14 @@ package struct ChildProcessRunner: Sendable {
     ///
     /// - Parameters:
     ///   - folder: A work folder, for the process's arguments and output. Several jobs can share one.
+    ///   - resident: Runs the job, instead of a new process.
     ///   - onProgress: Called with the fraction completed whenever the command reports progress.
     /// - Throws: `CommandFailure` if the process fails. It has been logged, and its message is fit for users.
     package func run<Output>(
-        _ job: ChildJob<Output>, in folder: String, onProgress: @escaping @Sendable (Double) -> Void = { _ in }
+        _ job: ChildJob<Output>, in folder: String, by resident: ResidentProcess? = nil,
+        onProgress: @escaping @Sendable (Double) -> Void = { _ in }
     ) async throws -> Output {
-        let output = try await spawn(job, in: folder, onProgress: onProgress)
+        let output = try await execute(job, in: folder, by: resident, onProgress: onProgress)
         if job.isResumable { try await Self.checkShutdown(output.status) }
         var reported: CommandFailure?
         if case .exited(let code) = output.status, job.exitCodes.contains(code) {
@@ -79,35 +88,50 @@ package struct ChildProcessRunner: Sendable {
         throw failure
     }
 
-    private func spawn<Output>(
-        _ job: ChildJob<Output>, in folder: String, onProgress: @escaping @Sendable (Double) -> Void
+    private func execute<Output>(
+        _ job: ChildJob<Output>, in folder: String, by resident: ResidentProcess?,
+        onProgress: @escaping @Sendable (Double) -> Void
     ) async throws -> ChildOutput {
         let stem = "\(folder)/process-\(UUID().uuidString)"
         let command = try await blocking { try ChildArguments.hide(arguments(of: job), in: stem + ".json") }
-        let commandLine: [String] = (job.python.map { ["-m", $0.module] } ?? []) + command
-        let outputPath = stem + ".output"
-        let errorPath = stem + ".errors"
-        let outputFile = try Self.create(outputPath)
-        let errorFile = try Self.create(errorPath)
-        let progress = Task { await ChildProgress(path: errorPath).follow(onProgress) }
+        let request = ChildRequest(
+            commandLine: (job.python.map { ["-m", $0.module] } ?? []) + command, outputPath: stem + ".output",
+            errorPath: stem + ".errors")
+        let progress = Task { await ChildProgress(path: request.errorPath).follow(onProgress) }
         defer { progress.cancel() }
+        let status: ChildOutput.Status
+        if let resident {
+            for path in [request.outputPath, request.errorPath] { try Self.create(path).close() }
+            status = try await resident.run(request, executable: settings.executable, environment: environment(of: job))
+        } else {
+            status = try await spawn(job, request, in: folder)
+        }
+        try Task.checkCancellation()
+        return try await blocking {
+            try ChildOutput(status, outputPath: request.outputPath, errorPath: request.errorPath)
+        }
+    }
+
+    private func spawn<Output>(_ job: ChildJob<Output>, _ request: ChildRequest, in folder: String)
+        async throws -> ChildOutput.Status
+    {
+        let outputFile = try Self.create(request.outputPath)
+        let errorFile = try Self.create(request.errorPath)
         var options = PlatformOptions()
         options.teardownSequence = [.gracefulShutDown(allowedDurationToNextStep: Self.shutdownGracePeriod)]
+        let variables = environment(of: job).map { (Environment.Key(stringLiteral: $0.key), $0.value) }
         let outcome = try await Subprocess.run(
-            .path(FilePath(job.python?.interpreter ?? settings.executable)), arguments: Arguments(commandLine),
-            environment: environment(of: job),
+            .path(FilePath(job.python?.interpreter ?? settings.executable)), arguments: Arguments(request.commandLine),
+            environment: .custom(Dictionary(uniqueKeysWithValues: variables)),
             // Python imports from its working directory.
             workingDirectory: job.python == nil ? nil : FilePath(folder),
             platformOptions: options, input: .none,
             output: .fileDescriptor(outputFile, closeAfterSpawningProcess: true),
             error: .fileDescriptor(errorFile, closeAfterSpawningProcess: true))
-        try Task.checkCancellation()
-        let status: ChildOutput.Status =
-            switch outcome.terminationStatus {
-            case .exited(let code): .exited(code)
-            case .signaled(let signal): .signaled(signal)
-            }
-        return try await blocking { try ChildOutput(status, outputPath: outputPath, errorPath: errorPath) }
+        return switch outcome.terminationStatus {
+        case .exited(let code): .exited(code)
+        case .signaled(let signal): .signaled(signal)
+        }
     }
 
     private func arguments<Output>(of job: ChildJob<Output>) -> [String] {
@@ -122,7 +146,7 @@ package struct ChildProcessRunner: Sendable {
 
     /// A minimal environment, so that the server's secrets never reach a decoder: what the loader and the C library
     /// need, the speech model's path, the tests' variables, the parent's id, and what the job asks for.
-    private func environment<Output>(of job: ChildJob<Output>) -> Environment {
+    private func environment<Output>(of job: ChildJob<Output>) -> [String: String] {
         let inherited = [
             "PATH", "LANG", "LD_LIBRARY_PATH", "TMPDIR", "TZ", "QUORUM_SILERO", "QUORUM_TEST_CLOCK",
             "QUORUM_TEST_BROKEN_CHECK",
@@ -134,7 +158,7 @@ package struct ChildProcessRunner: Sendable {
         variables.merge(job.variables) { $1 }
         if job.credentials != .withheld { variables.merge(databaseVariables) { $1 } }
         if job.credentials == .databaseAndMedia { variables.merge(settings.media.environment) { $1 } }
-        return .custom(Dictionary(uniqueKeysWithValues: variables.map { (.init(stringLiteral: $0.key), $0.value) }))
+        return variables
     }
 
     /// What gives a process access to PostgreSQL: the URL, and libpq's own variables such as `PGPASSWORD`.

@@ -117,7 +117,7 @@ extension LabelStore {
         try await files.forgetSizesOfRegeneratedFiles()
         try await captions.uploads().concurrentForEach(limit: 16) { sha256 in
             guard try await media.entry(MediaKey.blob(sha256)) == nil else { return }
-            try await captions.failJobs(withUpload: sha256, at: .now)
+            try await captions.forgetUpload(sha256, at: .now)
         }
     }
 

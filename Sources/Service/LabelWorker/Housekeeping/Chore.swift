@@ -39,7 +39,10 @@ struct Chore: MaintenanceTask {
 
     /// Erases data that has outlived its project's retention rules.
     static func applyRetention(in store: LabelStore) -> Self {
-        Self(name: "apply retention rules") { _ = try await store.erasure.applyRetention(at: .now) }
+        Self(name: "apply retention rules") {
+            _ = try await store.erasure.applyRetention(at: .now)
+            try await store.captions.releaseExpiredRecordings(at: .now)
+        }
     }
 
     /// Removes actions whose process exited while it listed their tasks.

@@ -17,6 +17,7 @@ struct JobRunner: Service {
     private let blobs: BlobStore
     private let logger: Logger
     private let poller: WorkPoller
+    private let captionModel = CaptionModelSlot()
     private var store: LabelStore { blobs.store }
 
     init(_ kinds: [JobKind], slots: Int, settings: WorkerSettings, blobs: BlobStore, logger: Logger) {
@@ -32,10 +33,14 @@ struct JobRunner: Service {
 
     func run() async throws {
         await poller.run(logger: logger) {
-            try await store.jobs.claimJob(of: kinds, by: Self.name, for: settings.jobLease, at: .now)
+            let claim = try await store.jobs.claimJob(of: kinds, by: Self.name, for: settings.jobLease, at: .now)
+            // The runner of captions has one slot, so none of its jobs is running now.
+            if claim == nil { await captionModel.clear() }
+            return claim
         } perform: {
             await perform($0)
         }
+        await captionModel.clear()
     }
 
     /// Identifies this worker to operators.
@@ -90,7 +95,7 @@ struct JobRunner: Service {
         case .train:
             try await TrainingJobHandler(versions: versionHandler, claim: claim, onProgress: onProgress).perform()
         case .caption:
-            try await CaptionJobHandler(blobs: blobs, runner: runner, settings: settings)
+            try await CaptionJobHandler(blobs: blobs, runner: runner, settings: settings, slot: captionModel)
                 .perform(claim, onProgress: onProgress)
         }
     }

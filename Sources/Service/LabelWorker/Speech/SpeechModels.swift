@@ -65,32 +65,55 @@ package struct SpeechModels: Sendable {
     private static let damage: Message =
         "The model's files are missing or damaged; ask the operator to take them from a backup, or train again."
 
+    /// Where a model comes from. Two origins are equal if they have the same weights.
+    enum Origin: Hashable {
+        case shared(LocalWhisper)
+        case trained(name: String, prefix: String, files: [String])
+    }
+
+    /// - Throws: `CommandFailure` if there is no such model.
+    func origin(of name: String, in project: ProjectID) async throws -> Origin {
+        if let model = LocalWhisper.named(name, in: settings.whisperModels) { return .shared(model) }
+        guard let training = try await trained(in: project).first(where: { $0.model == name }) else {
+            throw CommandFailure.permanent(LocalWhisper.absence(of: name))
+        }
+        do {
+            return .trained(
+                name: name, prefix: MediaKey.model(of: training.job), files: try await files(of: training).map(\.path))
+        } catch is DomainError {
+            throw CommandFailure.permanent(Self.damage)
+        }
+    }
+
+    /// - Parameter downloads: The folder that gets a model from remote storage.
+    func model(from origin: Origin, downloadingTo downloads: String) async throws -> LocalWhisper {
+        switch origin {
+        case .shared(let model): return model
+        case .trained(let name, let prefix, let files):
+            var folder = downloads
+            for file in files {
+                let path = try await media.localPath(of: "\(prefix)/\(file)", downloadingTo: "\(downloads)/\(file)")
+                folder = String(path.dropLast(file.count))
+            }
+            guard var model = try? LocalWhisper(folder: folder) else {
+                throw CommandFailure.permanent(LocalWhisper.absence(of: name))
+            }
+            // It never changes, whatever the times of its files are.
+            model.version = nil
+            return model
+        }
+    }
+
     /// Calls `body` with a model. One from remote storage is on this machine only until `body` returns.
     ///
     /// - Throws: `CommandFailure` if there is no such model.
     func withModel<Value>(
         _ name: String, of project: ProjectID, _ body: (LocalWhisper) async throws -> Value
     ) async throws -> Value {
-        if let model = LocalWhisper.named(name, in: settings.whisperModels) { return try await body(model) }
-        let absence = CommandFailure.permanent(LocalWhisper.absence(of: name))
-        guard let training = try await trained(in: project).first(where: { $0.model == name }) else { throw absence }
-        let prefix = MediaKey.model(of: training.job)
-        let names: [String]
-        do {
-            names = try await files(of: training).map(\.path)
-        } catch is DomainError {
-            throw CommandFailure.permanent(Self.damage)
-        }
-        return try await DataDirectory(path: settings.data).withScratchFolder(for: "model") { downloads in
-            var folder = downloads
-            for file in names {
-                let path = try await media.localPath(of: "\(prefix)/\(file)", downloadingTo: "\(downloads)/\(file)")
-                folder = String(path.dropLast(file.count))
-            }
-            guard var model = try? LocalWhisper(folder: folder) else { throw absence }
-            // It never changes, whatever the times of its files are.
-            model.version = nil
-            return try await body(model)
+        let origin = try await origin(of: name, in: project)
+        if case .shared(let model) = origin { return try await body(model) }
+        return try await DataDirectory(path: settings.data).withScratchFolder(for: "model") {
+            try await body(model(from: origin, downloadingTo: $0))
         }
     }
 }

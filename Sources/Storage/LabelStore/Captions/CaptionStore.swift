@@ -12,7 +12,8 @@ package struct CaptionStore: Store {
     /// - Throws: `.conflict` if the project is archived or has too many files, `.invalid` if the file breaks the
     ///   project's rules for uploads, or `.quotaFull`.
     package func enqueue(
-        filename: String, sha256: String, bytes: Int64, details: SourceDetails, model: String, in project: ProjectID,
+        filename: String, sha256: String, bytes: Int64, details: SourceDetails, choices: CaptionChoices,
+        in project: ProjectID,
         by user: UserID, at: Timestamp
     ) async throws(StoreError) -> JobID {
         try await write { (db) throws(StoreError) in
@@ -28,10 +29,11 @@ package struct CaptionStore: Store {
             try db.run(
                 """
                 INSERT INTO caption_file (job, uploader, filename, sha256, content_sha256, bytes, model, language,
-                                          group_name, licence, consent)
-                VALUES ($1, $2, $3, $4, $4, $5, $6, $7, $8, $9, $10)
-                """, job, user, filename, sha256, bytes, model, details.language, details.group, details.licence,
-                details.consent)
+                                          group_name, licence, consent, track, keeps_recording, all_chunks)
+                VALUES ($1, $2, $3, $4, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+                """, job, user, filename, sha256, bytes, choices.model, details.language, details.group,
+                details.licence,
+                details.consent, choices.track, choices.keepsRecording, choices.sendsAllChunks)
             return job
         }
     }
@@ -46,13 +48,15 @@ package struct CaptionStore: Store {
         try await read { (db) throws(StoreError) in try db.captionFile(id, in: project) }
     }
 
-    /// The hashes of the uploads that wait for their captions.
+    /// The hashes of the uploads that wait for their captions, or are kept with them.
     package func uploads() async throws(StoreError) -> [String] {
         try await readAll("SELECT DISTINCT sha256 FROM caption_file WHERE sha256 IS NOT NULL")
     }
 
-    /// Fails the jobs that wait with an upload which the storage no longer has, as those of a restored database may.
-    package func failJobs(withUpload sha256: String, at: Timestamp) async throws(StoreError) {
+    /// Gives up an upload that the storage no longer has, as may happen to a restored database.
+    ///
+    /// The jobs that wait for the upload fail. Finished captions stay, without their recording.
+    package func forgetUpload(_ sha256: String, at: Timestamp) async throws(StoreError) {
         try await write { (db) throws(StoreError) in
             let jobs: [JobID] = try db.fetchAll(
                 """
@@ -62,6 +66,7 @@ package struct CaptionStore: Store {
             for job in jobs {
                 try db.endJob(job, as: .failed, because: "The file is no longer stored; upload it again.", at: at)
             }
+            try db.releaseRecordings(where: "sha256 = $1", sha256)
         }
     }
 
@@ -79,15 +84,19 @@ package struct CaptionStore: Store {
         try await read { (db) throws(StoreError) in try db.captionTranscript(of: id, in: project) }
     }
 
-    /// Stores the cues, and marks their job as done. Nothing changes if the claim is not valid.
-    package func complete(
-        _ claim: JobClaim, cues: String, count: Int, detectedLanguage: String?, at: Timestamp
-    ) async throws(StoreError) {
+    /// Stores a job's result, and marks the job as done. Nothing changes if the claim is not valid.
+    package func complete(_ claim: JobClaim, with result: CaptionResult, at: Timestamp) async throws(StoreError) {
+        let transcript = result.transcript.stored
         try await write { (db) throws(StoreError) in
             guard try db.lockJob(claim) else { return }
             try db.run(
-                "UPDATE caption_file SET cues = $2, cue_count = $3, detected_language = $4 WHERE job = $1",
-                claim.job.id, cues, count, detectedLanguage)
+                """
+                UPDATE caption_file SET cues = $2, cue_count = $3, transcript = $4, places = $5, detected_language = $6,
+                                        track = $7, tracks = $8, warnings = $9
+                WHERE job = $1
+                """, claim.job.id, result.cues, result.cueCount, transcript, result.transcript.places.storedForCaptions,
+                result.detectedLanguage, result.track, result.tracks.storedForCaptions,
+                result.warnings.map(\.stored).joined(separator: "\n"))
             try db.endJob(claim.job.id, as: .done, because: nil, at: at)
         }
     }
@@ -98,6 +107,20 @@ package struct CaptionStore: Store {
         try await revoke { (db) throws(StoreError) in
             _ = try db.captionFile(id, in: project)
             try db.recordRevocations(db.removeCaptions([id], as: .deleted, by: manager, at: at), at: at)
+        }
+    }
+
+    /// Deletes the kept recordings that have outlived their project's period for media. Their captions stay.
+    package func releaseExpiredRecordings(at: Timestamp) async throws(StoreError) {
+        let expired: [JobID] = try await readAll(
+            """
+            SELECT f.job FROM \(CaptionJob.tables) JOIN storage_rule r ON r.project = j.project
+            WHERE f.sha256 IS NOT NULL AND j.state = 'done'
+            AND j.finished_at <= $1 - CAST(r.media_days AS BIGINT) * 86400000 ORDER BY f.job
+            """, at)
+        guard !expired.isEmpty else { return }
+        try await write { (db) throws(StoreError) in
+            for job in expired { try db.releaseRecording(of: job) }
         }
     }
 

@@ -10,6 +10,7 @@ extension JobEnding {
         var revocations: [Revocation] = []
         for id in jobs {
             try cancelCaptionJobs(where: "id = $1", id, at: at)
+            try releaseRecording(of: id)
             guard try run("DELETE FROM caption_file WHERE job = $1", id) == 1 else { continue }
             // The reason for a failure may quote the file.
             try run("UPDATE job SET failure = $2 WHERE id = $1 AND state = 'failed'", id, AuditEvent.erasedDetail)
@@ -29,12 +30,21 @@ extension JobEnding {
         for job in jobs { try endJob(job, as: .cancelled, because: "It was cancelled.", at: at) }
     }
 
-    /// Schedules the deletion of the file that a caption job was given.
-    func releaseUpload(of job: JobID) throws(StoreError) {
-        for row in try all("SELECT sha256 FROM caption_file WHERE job = $1 AND sha256 IS NOT NULL", job) {
+    /// Releases the file of a job that has ended, unless the job is done and its uploader chose to keep the file.
+    func releaseUpload(of job: JobID, endingAs state: JobState) throws(StoreError) {
+        try releaseRecordings(where: "job = $1" + (state == .done ? " AND keeps_recording = 0" : ""), job)
+    }
+
+    /// Schedules the deletion of the file that a caption job was given. The file stays if a source needs it.
+    func releaseRecording(of job: JobID) throws(StoreError) { try releaseRecordings(where: "job = $1", job) }
+
+    /// - Parameter condition: SQL for `caption_file`, which gets `argument` as `$1`.
+    func releaseRecordings(where condition: String, _ argument: any SQLConvertible) throws(StoreError) {
+        let stored = "sha256 IS NOT NULL AND \(condition)"
+        for row in try all("SELECT DISTINCT sha256 FROM caption_file WHERE \(stored)", argument) {
             try scheduleDeletion(of: .blob(row.decode()))
         }
-        try run("UPDATE caption_file SET sha256 = NULL WHERE job = $1", job)
+        try run("UPDATE caption_file SET sha256 = NULL, keeps_recording = 0 WHERE \(stored)", argument)
     }
 }
 

@@ -87,6 +87,7 @@ extension ErasureStore.Transaction {
         try applyRules(of: .project, to: id, at: at)
         try removeModels(where: "j.project = $1", id, at: at)
         try cancelCaptionJobs(where: "project = $1", id, at: at)
+        try releaseRecordings(where: "job IN (SELECT id FROM job WHERE project = $1 AND kind = 'caption')", id)
         for row in try all("SELECT digest FROM version WHERE project = $1 AND unfinished = 0", id) {
             try scheduleDeletion(of: .result(row.decode()))
         }

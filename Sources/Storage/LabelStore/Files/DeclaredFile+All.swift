@@ -48,8 +48,9 @@ extension DeclaredFile {
             ]), quota: .reserved))
 
     private static let captionUploads = DeclaredFile(
-        MediaKey.blobs + "??/*", "Files that wait for their captions.", in: .storage, holds: .item,
-        erasure: .withAnything("deleted with its captions, or once they are written"), backup: .copied,
+        MediaKey.blobs + "??/*", "Files that wait for their captions, or are kept with them.", in: .storage,
+        holds: .item,
+        erasure: .withAnything("deleted with its captions"), backup: .copied,
         ledger: blobs("SELECT DISTINCT sha256 FROM caption_file WHERE sha256 IS NOT NULL"),
         share: StorageShare(
             name: "caption_uploads",
@@ -177,7 +178,7 @@ extension DeclaredFile {
     // MARK: What the database holds
 
     static let captions = DeclaredFile(
-        "caption_file", "Finished captions.", in: .table, holds: .item,
+        "caption_file", "Finished captions, with their timed words and warnings.", in: .table, holds: .item,
         erasure: .withAnything("deleted with their uploader, or unless their file is known to be another"),
         backup: .copied,
         share: StorageShare(
@@ -189,10 +190,11 @@ extension DeclaredFile {
                     GROUP BY j.project
                     """
             ) {
-                """
-                SELECT \(StorageShare.countAndSum($0.byteLength("f.cues"))) FROM \(CaptionJob.tables)
-                WHERE j.project = $1 AND j.kind = 'caption' AND j.state = 'done'
-                """
+                let bytes = "\($0.byteLength("f.cues")) + COALESCE(\($0.byteLength("f.transcript")), 0)"
+                return """
+                    SELECT \(StorageShare.countAndSum(bytes)) FROM \(CaptionJob.tables)
+                    WHERE j.project = $1 AND j.kind = 'caption' AND j.state = 'done'
+                    """
             }),
         deletion: Deletion(revocation: .captions, event: "captions.deleted"),
         preview: Preview(name: "captions") { (db, subject, project) throws(StoreError) in

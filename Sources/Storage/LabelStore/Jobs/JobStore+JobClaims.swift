@@ -143,7 +143,7 @@ extension JobEnding {
             WHERE id = $1
             """, id, state.rawValue, reason?.stored, at)
         let job = try job(id)
-        if job.kind == .caption { try releaseUpload(of: id) }
+        if job.kind == .caption { try releaseUpload(of: id, endingAs: state) }
         if state == .done || state == .failed {
             try enqueueWebhookEvent(
                 state == .done ? .jobDone : .jobFailed, in: job.project,

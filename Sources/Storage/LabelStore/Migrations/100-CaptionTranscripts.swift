@@ -6,7 +6,8 @@ extension Schema {
     static func v100CaptionTranscripts(_ dialect: Dialect) -> [String] {
         [
             "keeps_recording \(dialect.integer) NOT NULL DEFAULT 0", "track \(dialect.integer) CHECK (track >= 0)",
-            "tracks TEXT", "transcript TEXT", "places TEXT", "warnings TEXT",
+            "all_chunks \(dialect.integer) NOT NULL DEFAULT 0", "tracks TEXT", "transcript TEXT", "places TEXT",
+            "warnings TEXT",
         ].map { "ALTER TABLE caption_file ADD COLUMN \($0)" }
             + ["ALTER TABLE model ADD COLUMN all_chunks \(dialect.integer) NOT NULL DEFAULT 0"]
     }
