@@ -21,9 +21,12 @@ struct ExportMeasures {
     private let asked: QuestionSettings?
     /// The questions of a whole form, with the votes on each.
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
+    /// Rows that were chosen by their label lack the other labels, so chance seems to explain all of their agreement.
+    private let isChosenByLabel: Bool
 
     init(_ view: FormView) {
         let project = view.project
+        isChosenByLabel = !view.subject.keep.isEmpty
         asked = view.question
         sole = view.question == nil ? nil : project.questions[0]
         questions = (sole == nil ? project.questions : []).filter(\.isIndependent).map {
@@ -73,9 +76,10 @@ struct ExportMeasures {
     func values(with unsettled: UnsettledVotes) -> MeasuredValues {
         let labelCounts = labels.map { (label: $0.key, counts: $0.value) }
         let mostFrequentFirst = labelCounts.sorted { ($1.counts.total, $0.label) < ($0.counts.total, $1.label) }
+        let coefficients = isChosenByLabel ? [] : agreement(with: unsettled)
         return MeasuredValues(
-            values: agreement(with: unsettled) + repeats + audioStatistics, labels: mostFrequentFirst,
-            countsUnsettledTasks: !unsettled.isEmpty)
+            values: coefficients + repeats + audioStatistics, labels: mostFrequentFirst,
+            countsUnsettledTasks: !isChosenByLabel && !unsettled.isEmpty, omitsAgreement: isChosenByLabel)
     }
 
     private static func hash(_ texts: [String], seed: UInt64) -> UInt64 {

@@ -31,4 +31,6 @@ struct MeasuredValues: Sendable {
     var labels: [(label: String, counts: SplitCounts)] = []
     /// Whether agreement includes the votes on the tasks that the version leaves out.
     var countsUnsettledTasks = false
+    /// Whether the agreement coefficients are left out, because the rows were chosen by their labels.
+    var omitsAgreement = false
 }

@@ -27,7 +27,15 @@ extension DatasetCard {
                         : settlementRule(of: project.questions[0], under: project.policy)))
         }
         if export.view.namesQuestions { paragraphs += questions(of: export.view) + parts(of: export.view) }
-        if export.answers.count > 0, survey.answered > 0 { paragraphs += [annotators, agreement] }
+        if export.answers.count > 0, survey.answered > 0 {
+            paragraphs += [annotators, agreement]
+            if export.measures.omitsAgreement {
+                paragraphs.append(
+                    "This card gives no agreement coefficient, such as Krippendorff's alpha, because it would mislead "
+                        + "on rows that were chosen by their labels. The version's report measures agreement on all rows."
+                )
+            }
+        }
         if export.measures.countsUnsettledTasks {
             paragraphs.append(
                 "The version leaves out the tasks that were not settled. The agreement coefficients include their answers."
