@@ -10,6 +10,8 @@ import sys
 from importlib import import_module
 from importlib.util import find_spec
 
+from ._cores import limit_threads
+
 PACKAGES = ["accelerate", "datasets", "torch", "transformers"]
 
 
@@ -23,6 +25,7 @@ def main() -> None:
     if missing := [name for name in PACKAGES if not find_spec(name)]:
         sys.exit(f"error: this needs {', '.join(missing)}; run {sys.executable} -m pip install 'quorum-data[training]'")
     print("Loading PyTorch and transformers…", file=sys.stderr, flush=True)
+    limit_threads()
     import_module(f"._{command}", __package__).main(arguments)
 
 
