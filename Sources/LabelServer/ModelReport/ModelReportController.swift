@@ -11,6 +11,7 @@ struct ModelReportController: Controller {
     private let model = QueryParameter.string("model")
     private let question = QueryParameter.string("question")
     private let slice = QueryParameter.string("slice")
+    private let sharedWith = QueryParameter.string("shared_with")
 
     var endpoints: [Endpoint] {
         Endpoint(
@@ -27,12 +28,13 @@ struct ModelReportController: Controller {
             .get, "projects/:project/model/figures", name: "get_model_figures",
             summary: "Get a judge's pass rate, mean rating or win rate, corrected by the random sample",
             access: .member(.results, scopes: [.read]),
-            query: [model, question, slice],
+            query: [model, question, slice, sharedWith],
             response: .json(QuestionFiguresJSON.self)
         ) { request, context in
             try await service.figures.figures(
                 of: request[model].flatMap(Self.name), question: request[question].flatMap(Self.name),
-                slicedBy: request[slice].flatMap(Self.name), in: context.project)
+                slicedBy: request[slice].flatMap(Self.name), sharedWith: request[sharedWith].flatMap(Self.name),
+                in: context.project)
         }
     }
 

@@ -16,8 +16,9 @@ struct FigureService: Sendable {
     ///   - model: nil for the connected judge's current version, or else the newest model.
     ///   - question: nil for the first question that has figures.
     ///   - column: The imported column by which to slice the figures.
+    ///   - other: A model on whose tasks of the sample the matches are counted too.
     func figures(
-        of model: String?, question: String?, slicedBy column: String?, in id: ProjectID
+        of model: String?, question: String?, slicedBy column: String?, sharedWith other: String?, in id: ProjectID
     ) async throws -> QuestionFiguresJSON {
         let project = try await store.projects.project(id)
         let question = try Self.question(named: question, of: project.form)
@@ -30,23 +31,36 @@ struct FigureService: Sendable {
                     ? "No imported column has few enough values to slice by; leave out \"slice\"."
                     : "Slice by one of these columns: \(columns.joined(separator: ", ")).")
         }
-        let figures = try await figures(of: [model], to: [question], slicedBy: column, among: columns, in: project)
-        return figures[0][0]
+        var models = [model]
+        if let other { models.append(try await store.models.judge(named: other, in: id)) }
+        let (evidence, context) = try await evidence(
+            of: models, to: [question], slicedBy: column, among: columns, in: project)
+        return try await blocking {
+            var figures = QuestionFiguresJSON(
+                of: model, evidence[0], to: question, isSliced: column != nil, in: context)
+            if other != nil { figures.shared = .init(evidence[0], with: evidence[1], to: question) }
+            return figures
+        }
     }
 
     /// Returns each model's figures for all questions that have some, without slices.
     func figures(of models: [String], in project: Project) async throws -> [[QuestionFiguresJSON]] {
         let questions = GradedQuestion.all(of: project.form)
         guard !questions.isEmpty, !models.isEmpty else { return models.map { _ in [] } }
-        return try await figures(
+        let (evidence, context) = try await evidence(
             of: models, to: questions, slicedBy: nil, among: sliceColumns(of: project), in: project)
+        return try await blocking {
+            zip(models, evidence).map { model, evidence in
+                questions.map { QuestionFiguresJSON(of: model, evidence, to: $0, isSliced: false, in: context) }
+            }
+        }
     }
 
-    private func figures(
+    private func evidence(
         of models: [String], to questions: [GradedQuestion], slicedBy column: String?, among columns: [String],
         in project: Project
-    ) async throws -> [[QuestionFiguresJSON]] {
-        let (evidence, context) = try await lane.withLock("") {
+    ) async throws -> ([JudgeEvidence], FigureContext) {
+        try await lane.withLock("") {
             [store] () async throws -> ([JudgeEvidence], FigureContext) in
             let (sample, evidence) = try await store.models.judgeEvidence(
                 of: models, to: questions.map(\.settings.name), slicedBy: column, in: project)
@@ -58,11 +72,6 @@ struct FigureService: Sendable {
                 FigureContext(
                     sample: sample, sampleCanGrow: canGrow, sliceColumns: columns, blindAnswers: (ofSample, ofAll))
             )
-        }
-        return try await blocking {
-            zip(models, evidence).map { model, evidence in
-                questions.map { QuestionFiguresJSON(of: model, evidence, to: $0, isSliced: column != nil, in: context) }
-            }
         }
     }
 

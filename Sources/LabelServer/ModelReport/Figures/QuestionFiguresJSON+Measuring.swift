@@ -34,7 +34,7 @@ extension QuestionFiguresJSON {
         let drawnTable = Cell.all(in: graded.drawnCells, of: question)
         let usesSample = !drawnTable.isEmpty && (!graded.isAllLabeled || evidence.usesNewerLabels)
         let table = usesSample ? drawnTable : Cell.all(in: graded.cells, of: question)
-        let rule = question.settings.question
+        let matches = Matches(counting: table, of: question)
         let hasOlderLabels = evidence.others.keys.contains { $0.isOlder && $0.verdict != nil }
 
         self.init(
@@ -43,8 +43,8 @@ extension QuestionFiguresJSON {
             sample: context.sample.map { Sample($0, evidence, revised: graded.revised) },
             basis: problem != nil ? nil : graded.isAllLabeled ? .allLabeled : .sample, problem: problem,
             usesJudge: graded.usesJudge, shares: figures.shares, mean: figures.mean, winRate: figures.winRate,
-            table: table, tableBasis: usesSample ? .sample : .labeled, compared: table.reduce(0) { $0 + $1.tasks },
-            matched: table.filter { rule.isCorrect($0.verdict, truth: $0.label) }.reduce(0) { $0 + $1.tasks },
+            table: table, tableBasis: usesSample ? .sample : .labeled, compared: matches.compared,
+            matched: matches.matched,
             agreement: context.agreement(of: model, on: question, among: usesSample ? evidence.drawn : nil),
             olderLabels: evidence.olderLabels, flatters: evidence.flatters || !usesSample && hasOlderLabels,
             usesNewerLabels: evidence.usesNewerLabels, mayKnowLabels: evidence.mayKnowLabels,
@@ -101,6 +101,25 @@ extension QuestionFiguresJSON.Cell {
             return (label, verdict, tasks)
         }
         .sorted { $0 < $1 }.map { Self(label: answers[$0.label], verdict: answers[$0.verdict], tasks: $0.tasks) }
+    }
+}
+
+extension QuestionFiguresJSON.Matches {
+    init(_ evidence: JudgeEvidence, with other: JudgeEvidence, to question: GradedQuestion) {
+        let tasks = Set(other.drawn.compactMap(\.task))
+        var cells: [GradedTasks.Cell: Int] = [:]
+        for drawn in evidence.drawn where drawn.task.map(tasks.contains) == true {
+            let cell = GradedTasks.Cell(
+                label: question.index(in: drawn.label), verdict: question.index(in: drawn.verdict))
+            cells[cell, default: 0] += 1
+        }
+        self.init(counting: QuestionFiguresJSON.Cell.all(in: cells, of: question), of: question)
+    }
+
+    fileprivate init(counting table: [QuestionFiguresJSON.Cell], of question: GradedQuestion) {
+        let rule = question.settings.question
+        compared = table.reduce(0) { $0 + $1.tasks }
+        matched = table.filter { rule.isCorrect($0.verdict, truth: $0.label) }.reduce(0) { $0 + $1.tasks }
     }
 }
 

@@ -65,6 +65,15 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
         let tasks: Int
     }
 
+    struct Matches: Codable, Sendable, NamedSchema {
+        static let schemaName = "VerdictMatches"
+
+        /// The number of tasks that have both people's label and a verdict.
+        let compared: Int
+        /// How many of those verdicts are correct.
+        let matched: Int
+    }
+
     struct FairTest: Codable, Sendable, NamedSchema {
         static let schemaName = "FairTest"
 
@@ -172,4 +181,6 @@ struct QuestionFiguresJSON: Codable, Sendable, NamedSchema {
     let sliceColumns: [String]
     /// The figures for each value of the column `slice`, the largest first.
     let slices: [Slice]
+    /// The model's matches on the sample's tasks that also count for the model `shared_with`. null without that query.
+    @Nullable var shared: Matches? = nil
 }
