@@ -51,7 +51,10 @@ def said(text: str, unheard: str = "", logprob: float = -0.2, ends: bool = True)
 
 @pytest.fixture
 def scripted(scripts, toy, monkeypatch):
-    """Transcribes with the given results of each search in turn, all of which must be asked for."""
+    """Transcribes with the given results of each search in turn, all of which must be asked for.
+
+    A list is the samples at each temperature, and a pair is the best beam with the greedy text.
+    """
     from whisper_search import Attempt
 
     def transcribe(*searches, seconds=4.0, prompt=None, speech=0.9):
@@ -68,9 +71,14 @@ def scripted(scripts, toy, monkeypatch):
             count = attention.shape[1] - 1
             return numpy.cumsum([0, *frames.get(count, [4] * count)]).tolist()
 
+        def beam_search(*_, **__) -> tuple[Attempt, Attempt]:
+            result = remaining.pop(0)
+            best, greedy = result if isinstance(result, tuple) else (result, result)
+            return attempt(best), attempt(greedy)
+
         hearing = scripts.doubts.Hearing(0.1, speech)
         with monkeypatch.context() as patch:
-            patch.setattr(scripts.model, "beam_search", lambda *_, **__: attempt(remaining.pop(0)))
+            patch.setattr(scripts.model, "beam_search", beam_search)
             patch.setattr(scripts.model, "sample", lambda *_: [attempt(each) for each in remaining.pop(0)])
             patch.setattr(scripts.model, "align", align)
             patch.setattr(scripts.doubts, "Hearing", lambda *_, **__: hearing)
@@ -95,6 +103,12 @@ def test_suspect_text_gives_way_to_the_best_sample(scripted, first):
     assert (text, segment.runaway) == (SENTENCE, None)
 
 
+def test_greedy_text_restores_a_skipped_passage_but_adds_no_loop(scripted):
+    assert scripted((said(" Fold the middle."), said(SENTENCE, logprob=-0.4)))[0] == SENTENCE
+    assert scripted((said(SENTENCE), said(SENTENCE.replace("dough", "door in"))))[0] == SENTENCE
+    assert scripted((said(SENTENCE), said(SENTENCE, PHRASE * 4)))[0] == SENTENCE
+
+
 def test_spoken_repeats_are_not_replaced_by_a_shorter_sample(scripted):
     text, [segment] = scripted(said(PHRASE * 12, logprob=-0.1), [said(PHRASE, logprob=-0.3)])
     assert (text, segment.runaway) == (PHRASE * 12, None)
@@ -116,6 +130,11 @@ def test_doubtful_window_keeps_only_a_probable_text(scripted):
     assert scripted(said(" Thank you.", logprob=-0.65), speech=0.05, prompt=GLOSSARY)[1] == []
     assert scripted(said(PHRASE, PHRASE * 20, ends=False), [], speech=0.05)[1] == []
     assert scripted(said(SENTENCE), speech=0.05)[0] == SENTENCE
+
+
+def test_long_text_in_an_unfamiliar_language_stays(scripted):
+    text = " Mba'éichapa reiko, che angirũ? Ko ára iporã, ha jaháta ñemuhãme ko pyhareve."
+    assert scripted(said(text, logprob=-1.4), [], speech=0.2)[0] == text
 
 
 def test_prompt_is_dropped_after_an_echo_or_a_loop(scripted):
@@ -160,7 +179,7 @@ def test_searches_agree_with_transformers_and_repeat(scripts, toy):
         return float(logits.log_softmax(-1)[range(len(tokens)), tokens].sum())
 
     with torch.inference_mode():
-        greedy, beams = (scripts.search.beam_search(decoder(), 8, width) for width in (1, 5))
+        beams, greedy = scripts.search.beam_search(decoder(), 8)
         assert greedy.tokens == model.generate(features, language="en", max_new_tokens=8)[0].tolist()
         samples = scripts.search.sample(decoder(), 8, [0.2, 1.0])
         assert samples == scripts.search.sample(decoder(), 8, [0.2, 1.0])
@@ -181,7 +200,7 @@ def test_beams_find_the_text_that_begins_with_the_second_best_token(scripts):
         def advance(self, _, tokens):
             self.logprobs = self.table[tokens]
 
-    assert [scripts.search.beam_search(Chain(), 9, width).tokens for width in (1, 2)] == [[1], [2]]
+    assert [attempt.tokens for attempt in scripts.search.beam_search(Chain(), 9, width=2)] == [[2], [1]]
 
 
 def tune(notes: list[int], seconds: float) -> numpy.ndarray:

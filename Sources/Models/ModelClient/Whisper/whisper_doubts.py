@@ -1,4 +1,4 @@
-"""Recognises the texts that Whisper invents: words for music, loops, and echoes of the prompt."""
+"""Recognises Whisper's typical faults: words for music, loops, skipped passages, and echoes of the prompt."""
 
 import itertools
 import math
@@ -12,10 +12,16 @@ from difflib import SequenceMatcher
 # OpenAI's limits, beyond which a window is decoded again.
 MAX_COMPRESSION_RATIO = 2.4
 MIN_AVG_LOGPROB = -1.0
+# OpenAI's limit, beyond which an improbable text counts as silence.
+LIKELY_NO_SPEECH_PROBABILITY = 0.6
 
 MAX_NO_SPEECH_PROBABILITY = 0.9
-# With whisper-tiny, music and noise stay below 0.15, and speech over music is above 0.55.
+# With whisper-tiny, music and noise stay below 0.2, and speech over music is above 0.55.
 MIN_SPEECH_PROBABILITY = 0.4
+# For music, Whisper invents one sentence at most. A longer text is rather speech in a language that it barely knows.
+MAX_INVENTED_TOKENS = 25
+
+MIN_SKIPPED_WORDS = 3
 
 MIN_LOOP_COPIES = 3
 # A spoken token of English takes about 12 frames. The alignment gives a single frame to a token that was not spoken.
@@ -47,6 +53,8 @@ class Hearing:
         """Returns whether a text is invented. In a doubtful window, the text must be probable despite that doubt."""
         if self.no_speech_prob > MAX_NO_SPEECH_PROBABILITY:
             return True
+        if tokens > MAX_INVENTED_TOKENS and self.no_speech_prob < LIKELY_NO_SPEECH_PROBABILITY:
+            return False
         return self.is_doubtful and logprob + math.log(self.speech_prob + 1e-9) < MIN_AVG_LOGPROB * (tokens + 1)
 
 
@@ -90,6 +98,14 @@ def repetitions(tokens: list[int]) -> Iterator[list[range]]:
             if recurs and count // length + 1 >= MIN_LOOP_COPIES:
                 yield [range(first, first + length) for first in range(start, start + count + 1, length)]
             start += count
+
+
+def skips(text: str, other: str) -> bool:
+    """Returns whether `text` lacks a passage that `other` has, and is shorter by that much."""
+    words, others = plain_words(text), plain_words(other)
+    changes = SequenceMatcher(None, words, others, autojunk=False).get_opcodes()
+    has_gap = any(to - since >= MIN_SKIPPED_WORDS + 2 * (end - start) for _, start, end, since, to in changes)
+    return has_gap and len(others) - len(words) >= MIN_SKIPPED_WORDS
 
 
 def shares_words(prompt: str, text: str) -> bool:

@@ -169,23 +169,28 @@ class Whisper:
         if not segment or not segment.words or segment.is_repetitive:
             return None
         if doubts.shares_words(prompt, segment.text):
-            unprompted = beam_search(self._decoder(window, None), window.max_tokens, width=1)
+            _, unprompted = beam_search(self._decoder(window, None), window.max_tokens, width=1)
             if doubts.echoes(prompt, segment.text, self._text(unprompted.tokens)):
                 return None
         return segment
 
     def _decode(self, window: Window, prompt: str | None) -> Segment | None:
         """Searches with beams, and samples further texts if the result is suspect. Returns None if nobody speaks."""
-        attempt = beam_search(self._decoder(window, prompt), window.max_tokens)
+        attempt, greedy = beam_search(self._decoder(window, prompt), window.max_tokens)
         if window.rules_out(attempt):
             return None
         first = self._segment(window, prompt, attempt)
+        # Beams favour a text that leaves out the words of which the model is unsure.
+        if doubts.skips(first.text, self._text(greedy.tokens)):
+            fuller = self._segment(window, prompt, greedy)
+            first = first if fuller.is_repetitive or fuller.is_improbable else fuller
         # A script with many tokens to a word fills a long window at any temperature.
-        is_full = len(attempt.tokens) == MAX_TOKENS
+        is_full = len(first.attempt.tokens) == MAX_TOKENS
         if not first.is_repetitive and (is_full or not (first.runaway or first.is_improbable)):
             return first
         samples = sample(self._decoder(window, prompt), window.max_tokens, TEMPERATURES)
-        best = best_of([first, *(self._segment(window, prompt, each) for each in samples if each.is_complete)])
+        others = [each for each in (attempt, greedy, *samples) if each.is_complete and each != first.attempt]
+        best = best_of([first, *(self._segment(window, prompt, each) for each in others)])
         return None if window.rules_out(best.attempt) else best
 
     def _cut(self, window: Window, segment: Segment) -> Segment:

@@ -29,6 +29,10 @@ class Attempt:
     def avg_logprob(self) -> float:
         return self.logprob / (len(self.tokens) + self.is_complete)
 
+    def continued(self, token: int, logprob: float, end: int) -> "Attempt":
+        """Returns the text with one more token, which may be the `end` token. `logprob` is that of the whole text."""
+        return Attempt(self.tokens if token == end else [*self.tokens, token], logprob, token == end, self.temperature)
+
 
 class Decoder:
     """Continues several texts at once, which have the same audio and the same opening tokens."""
@@ -61,25 +65,29 @@ class Decoder:
         return logits.log_softmax(dim=-1)
 
 
-def beam_search(decoder: Decoder, max_tokens: int, width: int = BEAMS) -> Attempt:
-    """Returns the text with the best average log probability that `width` beams find."""
-    beams = [Attempt([], is_complete=False)]
+def beam_search(decoder: Decoder, max_tokens: int, width: int = BEAMS) -> tuple[Attempt, Attempt]:
+    """Returns the text with the best average log probability that `width` beams find, and the greedy text.
+
+    The greedy text always takes the likeliest token. It stays in the batch even where other beams are better.
+    """
+    greedy = Attempt([], is_complete=False)
+    beams = [greedy]
     ended: list[Attempt] = []
     while True:
         totals = decoder.logprobs + torch.tensor([[beam.logprob] for beam in beams])
-        best = totals.flatten().topk(width)
-        rows, longer = [], []
-        for total, index in zip(best.values.tolist(), best.indices.tolist(), strict=True):
-            row, token = divmod(index, totals.shape[1])
-            if token == decoder.end:
-                ended.append(Attempt(beams[row].tokens, total))
-            else:
-                rows.append(row)
-                longer.append(Attempt([*beams[row].tokens, token], total, is_complete=False))
-        beams = longer
-        leader = max(ended + beams[:1], key=lambda attempt: attempt.avg_logprob)
-        if leader.is_complete or len(leader.tokens) >= max_tokens:
-            return leader
+        steps = [divmod(index, totals.shape[1]) for index in totals.flatten().topk(width).indices.tolist()]
+        if not greedy.is_complete:
+            row = beams.index(greedy)
+            token = int(decoder.logprobs[row].argmax())
+            greedy = greedy.continued(token, float(totals[row, token]), decoder.end)
+            steps = list(dict.fromkeys([*steps, (row, token)]))
+        longer = [(row, beams[row].continued(token, float(totals[row, token]), decoder.end)) for row, token in steps]
+        ended += [attempt for _, attempt in longer if attempt.is_complete]
+        beams = [attempt for _, attempt in longer if not attempt.is_complete]
+        leader = max(ended + beams, key=lambda attempt: attempt.avg_logprob)
+        if (leader.is_complete and greedy.is_complete) or len(beams[0].tokens) >= max_tokens:
+            return leader, greedy
+        rows = [row for row, attempt in longer if not attempt.is_complete]
         decoder.advance(rows, [beam.tokens[-1] for beam in beams])
 
 
@@ -93,10 +101,8 @@ def sample(decoder: Decoder, max_tokens: int, temperatures: Sequence[float]) -> 
         for row, draft in drafts:
             logprobs = decoder.logprobs[row]
             token = int(torch.multinomial((logprobs / draft.temperature).softmax(dim=0), 1, generator=generator))
-            is_end = token == decoder.end
-            tokens = draft.tokens if is_end else [*draft.tokens, token]
-            attempt = Attempt(tokens, draft.logprob + float(logprobs[token]), is_end, draft.temperature)
-            if is_end or len(tokens) >= max_tokens:
+            attempt = draft.continued(token, draft.logprob + float(logprobs[token]), decoder.end)
+            if attempt.is_complete or len(attempt.tokens) >= max_tokens:
                 ended.append(attempt)
             else:
                 rows.append(row)
