@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import LabelWorker
+import ModelClient
 import QuorumCore
 
 /// Moves the cut between two audio chunks, or passes an annotator's proposal on to the experts.
@@ -71,6 +72,10 @@ struct CutService: Sendable {
             throw DomainError.conflict(
                 "The two chunks are longer than \(Int(maxPairSeconds / 60)) minutes together, which is the limit for "
                     + "moving a cut.")
+        }
+        guard !second.startsAfterJump(from: first) else {
+            throw DomainError.conflict(
+                "A part of the recording is missing at this cut, so moving the cut would give the chunks wrong times.")
         }
         let margin = Int64((minChunkSeconds * Double(first.sampleRate)).rounded(.up))
         guard sample >= first.startSample + margin, sample <= second.endSample - margin else {

@@ -51,7 +51,7 @@ package struct ModelItem: Sendable, Hashable {
     func follows(_ other: ModelItem) -> Bool {
         guard case .audio(let span, let recording) = content, case .audio(let previous, recording) = other.content
         else { return false }
-        return span.startSample == previous.endSample && span.start - previous.end < 0.05
+        return span.startSample == previous.endSample && !span.startsAfterJump(from: previous)
     }
 }
 

@@ -3,7 +3,9 @@
 import numpy
 import pytest
 
+from support.cuts import move_end
 from support.erasure import deployment
+from support.lifecycle import refusal
 from support.media_files import RATE, cut, delayed, joined, matroska, silence, speech
 from support.models import ModelServer
 from support.predict import Predict
@@ -74,10 +76,13 @@ def test_no_window_of_a_model_spans_a_jump(tmp_path):
     assert [cue["start"] for cue in cues] == pytest.approx([0, 13], abs=0.4)
 
 
-def test_an_upload_has_a_task_on_each_side_of_a_jump(tmp_path):
+def test_an_upload_has_a_task_on_each_side_of_a_jump_and_that_cut_stays(tmp_path):
     source = matroska(tmp_path / "a.mkv", TALK[: 12 * RATE], options=delayed("gte(T,6)*8"))
     with deployment(tmp_path, "sqlite") as service:
         root = service.project("Stream", kind="transcription", labels=[])
         service.upload(root, source.read_bytes(), "a.mkv")
-        chunks = [task["chunk"] for task in service.call("GET", f"{root}/tasks")["tasks"]]
+        tasks = service.call("GET", f"{root}/tasks")["tasks"]
+        with refusal(409, "missing at this cut"):
+            move_end(service.client(), tasks[0], RATE)
+    chunks = [task["chunk"] for task in tasks]
     assert [time for chunk in chunks for time in (chunk["start"], chunk["end"])] == pytest.approx([0, 6, 14, 20])
