@@ -81,7 +81,8 @@ def captioned_by_whisper(folder: Path, audio: bytes, replies: list[dict], *optio
         cwd=folder, env=os.environ | {"QUORUM_PYTHON": str(python)}, capture_output=True, text=True,
         timeout=PATIENCE_SECONDS, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
-    sent = [soundfile.read(io.BytesIO(base64.b64decode(wav)))[0] for wav in (folder / "requests.txt").read_text().split()]
+    requests = (folder / "requests.txt").read_text().split()
+    sent = [soundfile.read(io.BytesIO(base64.b64decode(wav)))[0] for wav in requests]
     return json.loads(done.stdout), cues_of(folder / "talk.srt"), sent
 
 
@@ -128,7 +129,8 @@ def test_timed_loop_is_listed_at_its_own_time(tmp_path):
 def test_loop_across_short_chunks_is_one_place(tmp_path):
     audio, starts = paused_speech(1, 1, 1)
     (tmp_path / "talk.wav").write_bytes(audio)
-    subprocess.run([quorum_binary(), "chunk", "talk.wav", "--out=chunks", "--min=1", "--max=5"], cwd=tmp_path, check=True)
+    command = [quorum_binary(), "chunk", "talk.wav", "--out=chunks", "--min=1", "--max=5"]
+    subprocess.run(command, cwd=tmp_path, check=True)
     reply = reply_of(*(spread(f"{LOOP} {LOOP}", start, 2) for start in starts))
     with ModelServer(lambda _: reply) as server:
         predict = Predict(server, tmp_path)

@@ -81,6 +81,7 @@ export function readSettings(form) {
   }
   if (form.elements.remove_key?.checked) settings.key ??= "";
   if (settings.api === "chat") settings.reasons = form.elements.reasons.checked;
+  if (settings.api === "transcriptions") settings.all_chunks = form.elements.all_chunks.checked;
   return { ...settings, automatic: form.elements.automatic.checked };
 }
 
@@ -110,6 +111,7 @@ function moreFields(project, mayNameVariable, protocols) {
   return [
     checkbox("automatic", t("model.form.automatic")),
     only("chat", checkbox("reasons", t("model.form.reasons"))),
+    only("transcriptions", checkbox("all_chunks", t("model.form.all-chunks"))),
     text("version", "model.form.version", "model.form.version-hint", { maxlength: 60 }),
     mayNameVariable && text("key_variable", "model.form.key-variable", "model.form.key-variable-hint"),
     ...prompts.map((api) => only(api, area("prompt", "model.form.prompt", hints[api]))),
