@@ -163,6 +163,13 @@ def test_too_many_words_are_kept_and_listed(tmp_path):
     assert (captions, kinds(summary)) == (text, ["too_many_words"])
 
 
+@pytest.mark.parametrize(("text", "listed"), [("Thank you.", [("too_many_words", 1, 3)]), ("(soft music)", [])])
+def test_words_over_the_opening_music_are_listed(tmp_path, text, listed):
+    audio, [start] = paused_speech(1, music=6)
+    summary, _ = captioned(tmp_path, audio, reply_of(spread(text, 1, 2), spread(FIRST, start)))
+    assert [(place["kind"], place["start"], place["end"]) for place in summary["places"]] == listed
+
+
 @pytest.mark.parametrize("text", ["Please enter", ""])
 def test_speech_with_too_few_words_is_listed(tmp_path, text):
     audio, starts = paused_speech(2, 1, 1)

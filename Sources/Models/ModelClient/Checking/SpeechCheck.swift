@@ -18,6 +18,8 @@ struct SpeechCheck {
     private static let toleratedLetters = 60.0
     /// Less speech than this may be a laugh or a hesitation, which models leave out.
     private static let minMissedSeconds = 1.5
+    /// A word that is further than this from all speech was not misplaced, but invented or sung.
+    private static let maxSecondsFromSpeech = 1.0
     /// A model may give the words that it invents no time at all.
     private static let minPlaceSeconds = 1.0
 
@@ -47,7 +49,7 @@ struct SpeechCheck {
             if Double(length) > Self.maxPace * seconds + Self.toleratedLetters { kept = kept.cutting(repetition) }
         }
         let others =
-            crowdedStretches(in: kept).map { place(.tooManyWords, around: $0) }
+            (crowdedStretches(in: kept) + stretchesApartFromSpeech(in: kept)).map { place(.tooManyWords, around: $0) }
             + missedStretches(in: kept).map { place(.missingWords, around: $0) }
         // A loop explains whatever else is wrong at its time.
         let unexplained = others.filter { other in
@@ -94,6 +96,19 @@ struct SpeechCheck {
             end = max(end, time.upperBound)
         }
         return Self.runs(of: stretches, exceeding: Self.toleratedLetters)
+    }
+
+    /// Returns the stretches with words where nobody speaks, such as "Thank you." over the closing music.
+    ///
+    /// A note in brackets, such as "(music)", claims no speech.
+    private func stretchesApartFromSpeech(in transcript: Transcript) -> [ClosedRange<Double>] {
+        guard !speech.isEmpty else { return [] }
+        let margin = Self.maxSecondsFromSpeech
+        let runs = transcript.words.filter { $0.extent != nil }.split { word in
+            word.extent.map { speech.seconds(in: $0.lowerBound - margin...$0.upperBound + margin) } != 0
+        }
+        return runs.filter { !["(", "["].contains($0.first?.scalars.first) }
+            .compactMap { Transcript(words: Array($0)).time }
     }
 
     /// Returns the times of the runs of stretches whose total excess is above a limit. Each run ends at its peak.
