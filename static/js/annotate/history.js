@@ -8,7 +8,8 @@
  * @property {boolean} [withdrawable] false if it can only be corrected
  */
 
-const MAX_ANSWERS = 10;
+/** As many as the server lets their author change. */
+const MAX_ANSWERS = 50;
 const REFRESH_INTERVAL_MS = 60_000;
 
 /** The user's recent answers and unread remarks. Changes show at once, and the server's view replaces them later. */
