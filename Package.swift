@@ -50,7 +50,8 @@ let package = Package(
             "LabelServer",
             uses: [
                 "ActiveLearning", "CArchive", "Consensus", "CZlib", "DatasetReader", "DurableFiles", "Exporter",
-                "FileHashing", "LabelServices", "LabelStore", "LabelStudioXML", "LabelWorker", "MediaStorage",
+                "FileHashing", "Importer", "LabelServices", "LabelStore", "LabelStudioXML", "LabelWorker",
+                "MediaStorage",
                 "ModelClient", "OTLPTracing", "OutboundHTTP", "Publishing", "QuorumCore", "SemanticSimilarity",
                 "Statistics", "TableIO", "TextSimilarity", "Transcripts", .crypto, .httpClient, .httpTypes,
                 .hummingbird, .jwtKit, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
@@ -102,7 +103,7 @@ let package = Package(
         .module(
             "Service/LabelWorker",
             uses: [
-                "AudioChunker", "DatasetReader", "DurableFiles", "Exporter", "FileHashing", "LabelServices",
+                "AudioChunker", "DatasetReader", "DurableFiles", "Exporter", "FileHashing", "Importer", "LabelServices",
                 "LabelStore", "MediaStorage", "ModelClient", "ModelRuntime", "OutboundHTTP", "Publishing", "QuorumCore",
                 "TableIO", .crypto, .httpClient, .logging, .nioCore, .nioFileSystem, .nioHTTP1, .serviceLifecycle,
                 .subprocess,

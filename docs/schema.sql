@@ -281,9 +281,12 @@ CREATE TABLE caption_file (
     tracks TEXT,
     transcript TEXT,
     places TEXT,
-    warnings TEXT
+    warnings TEXT,
+    source INTEGER REFERENCES source (id),
+    linked_at INTEGER
 );
 CREATE INDEX caption_file_sha256 ON caption_file (sha256) WHERE sha256 IS NOT NULL;
+CREATE INDEX caption_file_source ON caption_file (source) WHERE source IS NOT NULL;
 CREATE TRIGGER text_change_chunk AFTER UPDATE OF text, option_a, option_b, metadata ON chunk BEGIN INSERT INTO text_change (segment, task) SELECT s.id, t.id FROM task t JOIN text_segment s ON s.project = t.project AND s.number = t.id / 4096 WHERE t.chunk = NEW.id; END;
 
 -- What a task asks about: a part of a recording or a text, or a row of a table.
@@ -988,6 +991,7 @@ CREATE TABLE project (
     spares_field_files INTEGER NOT NULL DEFAULT 0,
     was_ordered_by_model INTEGER NOT NULL DEFAULT 0,
     prefill_is_implied INTEGER NOT NULL DEFAULT 0,
+    holdout_is_implied INTEGER NOT NULL DEFAULT 0,
     CHECK (agree >= 1 AND agree <= max_answers)
 );
 

@@ -146,7 +146,8 @@ func buildControllers(
                 settings: settings.work, store: store, models: speechModels, onJobQueued: onJobQueued)),
         CaptionController(
             store: store.captions, jobs: store.jobs, fileSweep: erasedFiles,
-            captions: CaptionService(settings: settings.work, models: speechModels, uploads: uploads)),
+            captions: CaptionService(settings: settings.work, models: speechModels, uploads: uploads),
+            tasks: CaptionTaskService(uploads: uploads)),
         RetrainingController(store: store),
         SampleController(store: store.models),
         ClassifierController(store: store),

@@ -194,6 +194,7 @@ import Testing
         POST /api/v1/projects/:project/annotations/:annotation/return: adjudicate, annotate
         POST /api/v1/projects/:project/assignments/release: label, annotate
         POST /api/v1/projects/:project/assignments: label, annotate
+        POST /api/v1/projects/:project/captions/:job/tasks: curate, manage
         POST /api/v1/projects/:project/captions: curate, manage
         POST /api/v1/projects/:project/copies: admin, manage
         POST /api/v1/projects/:project/deletion: people, manage

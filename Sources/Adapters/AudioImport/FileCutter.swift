@@ -2,6 +2,7 @@ import AudioChunker
 import CoreAlgorithms
 import DurableFiles
 import Foundation
+import Importer
 import LabelServices
 import LabelStore
 import LabelWorker
@@ -185,7 +186,8 @@ struct FileCutter: Sendable {
         let results: [SourceChange.Outcome]
         do {
             results = try await blobs.keeping(sha256s) {
-                try await store.sources.store(changes, in: project.id, by: actor, at: .now)
+                try await store.sources.store(
+                    changes, in: project.id, by: actor, dividing: DividedCaptions.drafts, at: .now)
             }
         } catch let error as StoreError where error.isClientError {
             for index in work.indices { try await discard(index) }

@@ -9,13 +9,14 @@ import NIOCore
 import Publishing
 import QuorumCore
 
-/// Captions of files that do not become tasks.
+/// Captions of uploaded files, and the tasks that correct them.
 struct CaptionController: Controller {
     let tag = APITag.models
     let store: CaptionStore
     let jobs: JobStore
     let fileSweep: ErasedFileSweep
     let captions: CaptionService
+    let tasks: CaptionTaskService
 
     private let filename = QueryParameter.filename
     private let model = QueryParameter.string("model")
@@ -60,6 +61,26 @@ struct CaptionController: Controller {
         }
 
         Endpoint(
+            .post, "projects/:project/captions/:job/tasks", name: "correct_captions",
+            summary: "Turn a captioned file into tasks that start from its captions; send the file unless it was kept",
+            access: .member(.curate, scopes: [.manage]),
+            query: [language, group, licence, consent],
+            body: .bytes(),
+            response: .json(CaptionFileJSON.self, status: .accepted)
+        ) { request, context, bytes in
+            let file = try await store.file(context.id("job"), in: context.project)
+            let stated = file.details
+            let metadata = try UploadMetadata(
+                filename: file.filename, group: request[group] ?? stated.group,
+                language: request[language] ?? stated.language, licence: request[licence] ?? stated.licence,
+                consent: request[consent] ?? stated.consent, cut: nil, channels: nil, stream: nil, content: nil,
+                model: nil, author: nil)
+            let hasBody = bytes.declaredLength.map { $0 > 0 } ?? request.headers.contains(.transferEncoding)
+            try await tasks.addTasks(from: file, bytes: hasBody ? bytes : nil, metadata, by: context)
+            return try await json(of: [store.file(file.job.id, in: context.project)])[0]
+        }
+
+        Endpoint(
             .get, "projects/:project/captions/:job/file", name: "download_captions",
             summary: "Download a file's captions under its own name",
             access: .member(.curate, scopes: [.read]),
@@ -68,7 +89,7 @@ struct CaptionController: Controller {
         ) { request, context in
             try await download(
                 store.file(context.id("job"), in: context.project), as: request[format] ?? .srt,
-                within: limits(of: request))
+                within: limits(of: request), for: context.user.viewer)
         }
 
         Endpoint(
@@ -78,8 +99,9 @@ struct CaptionController: Controller {
             query: [format, maxLineLength, maxLines],
             response: .file("application/zip")
         ) { request, context in
-            try await archive(of: context.project, as: request[format] ?? .srt, within: limits(of: request)).response(
-                to: request)
+            try await archive(
+                of: context.project, as: request[format] ?? .srt, within: limits(of: request), for: context.user.viewer
+            ).response(to: request)
         }
 
         Endpoint(
@@ -94,8 +116,9 @@ struct CaptionController: Controller {
     }
 
     private func json(of files: [CaptionJob]) async throws -> [CaptionFileJSON] {
-        zip(files, try await jobs.json(of: files.map { ($0.job, nil) })).map {
-            CaptionFileJSON($0, job: $1, name: $0.name(as: .srt))
+        let progress = try await tasks.progress(of: files)
+        return zip(files, try await jobs.json(of: files.map { ($0.job, nil) })).map {
+            CaptionFileJSON($0, job: $1, name: $0.name(as: .srt), tasks: progress[$0.job.id])
         }
     }
 
@@ -103,7 +126,9 @@ struct CaptionController: Controller {
         try CaptionLimits(maxLineLength: request[maxLineLength], maxLines: request[maxLines])
     }
 
-    private func download(_ file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits) async throws
+    private func download(
+        _ file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits, for viewer: Viewer
+    ) async throws
         -> Response
     {
         // RFC 8187. Foundation encodes everything outside ASCII, whatever is allowed.
@@ -113,11 +138,13 @@ struct CaptionController: Controller {
             .contentType: "text/plain; charset=utf-8", .cacheControl: "no-store",
             .contentDisposition: "attachment; filename*=UTF-8''\(name)",
         ]
-        let text = try await document(of: file, as: format, within: limits)
+        let text = try await document(of: file, as: format, within: limits, for: viewer)
         return Response(status: .ok, headers: headers, body: ResponseBody(byteBuffer: ByteBuffer(string: text)))
     }
 
-    private func archive(of project: ProjectID, as format: CaptionDownload, within limits: CaptionLimits) async throws
+    private func archive(
+        of project: ProjectID, as format: CaptionDownload, within limits: CaptionLimits, for viewer: Viewer
+    ) async throws
         -> ExportArchive
     {
         // Of several captions for one video, the latest get its name without a number.
@@ -125,13 +152,20 @@ struct CaptionController: Controller {
         guard !files.isEmpty else { throw DomainError.notFound("No captions are ready yet.") }
         let names = CaptionNames.names(for: files.map(\.filename), fileExtension: format.rawValue)
         var texts: [String: String] = [:]
-        for (file, name) in zip(files, names) { texts[name] = try await document(of: file, as: format, within: limits) }
+        for (file, name) in zip(files, names) {
+            texts[name] = try await document(of: file, as: format, within: limits, for: viewer)
+        }
         return ExportArchive("captions", texts: texts, as: .zip)
     }
 
-    private func document(of file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits) async throws
+    private func document(
+        of file: CaptionJob, as format: CaptionDownload, within limits: CaptionLimits, for viewer: Viewer
+    ) async throws
         -> String
     {
+        if let corrected = try await tasks.correctedTranscript(of: file, for: viewer) {
+            return format.document(of: corrected, within: limits)
+        }
         guard limits == CaptionLimits() else {
             return format.document(
                 of: try await store.transcript(of: file.job.id, in: file.job.project), within: limits)

@@ -2,9 +2,16 @@ import LabelServices
 import LabelStore
 import QuorumCore
 
-/// A recording or video that was uploaded only to get its captions.
+/// A recording or video that was uploaded to get its captions.
 struct CaptionFileJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "CaptionFile"
+
+    struct Tasks: Codable, Sendable {
+        /// The number of the file's tasks.
+        let all: Int
+        /// The number of those that are settled or discarded.
+        let settled: Int
+    }
 
     /// The ID of its job.
     let id: JobID
@@ -40,8 +47,12 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
     let keepsRecording: Bool
     /// Whether the model also gets the chunks in which no speech was found.
     let allChunks: Bool
+    /// The source that the file has become, so that its captions can be corrected, or null.
+    @Nullable var source: SourceID?
+    /// How far the correction is. null until that source is ready.
+    @Nullable var tasks: Tasks?
 
-    init(_ file: CaptionJob, job: JobJSON, name: String) {
+    init(_ file: CaptionJob, job: JobJSON, name: String, tasks: CaptionTasks?) {
         id = file.job.id
         self.job = job
         filename = file.filename
@@ -59,5 +70,7 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
         tracks = file.tracks.map(AudioTrackJSON.init)
         keepsRecording = file.keepsRecording
         allChunks = file.sendsAllChunks
+        source = tasks?.source
+        self.tasks = tasks.flatMap { $0.state == .ready ? Tasks(all: $0.all, settled: $0.settled) : nil }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Importer
 import LabelServices
 import LabelStore
 import LabelWorker
@@ -37,7 +38,7 @@ struct CutService: Sendable {
         let mover = CutMover(id: member.user.id, isExpert: member.role.may(.adjudicate))
         if try await store.sources.obstacle(toMoving: cut, mover, at: .now) == nil {
             let tasks = try await recutter.withChunks(first, second, cutAt: sample, of: current.chunk.source) {
-                try await store.sources.move(cut, to: $0, by: mover, at: .now)
+                try await store.sources.move(cut, to: $0, by: mover, dividing: DividedCaptions.drafts, at: .now)
             }
             if let tasks { return .moved(cut, newTasks: tasks) }
         }

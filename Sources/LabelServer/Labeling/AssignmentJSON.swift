@@ -47,6 +47,12 @@ struct ServedTaskJSON: Codable, Sendable {
         let suggestionTimes: [WordTimeJSON]?
         /// Whether to ask for a suggestion, because the project's model had none yet. Omitted unless it is true.
         var mayGetSuggestion: Bool?
+        /// Why there is no suggestion: the task is `held_out` to measure the model, the model's answer was `empty`, its
+        /// request `failed`, or the task is `not_predicted` yet. Omitted if there is a suggestion, or none is expected.
+        var noSuggestion: MissingSuggestion?
+        /// Where the captions that the task starts from do not fit the speech, in seconds of its chunk. Omitted if
+        /// there is no such place.
+        var places: [PlaceToCheckJSON]?
         /// Only for comparisons: whether to show `b` first.
         let swapped: Bool?
         /// For each ranking, the positions of its options in the order to show them in.
@@ -101,6 +107,8 @@ struct ServedTaskJSON: Codable, Sendable {
         if task.audio != nil { task.language = served.source.details.language }
         task.questions = served.questions
         if served.mayGetSuggestion { task.mayGetSuggestion = true }
+        task.noSuggestion = served.missingSuggestion
+        if !served.places.isEmpty { task.places = served.places.map(PlaceToCheckJSON.init) }
         if let offered = served.drafts {
             task.drafts =
                 DraftsJSON(offered, of: served.form, in: served.task.id, for: served.assignment.annotator).drafts
@@ -129,12 +137,15 @@ struct LateSuggestionJSON: Codable, Sendable, NamedSchema {
     let suggestionTimes: [WordTimeJSON]?
     /// Whether the model may still write one, so that it is worth asking again.
     let pending: Bool
+    /// Why there is no suggestion, as in a served task. Omitted while one is pending.
+    let noSuggestion: MissingSuggestion?
 
     init(_ late: LateSuggestion) {
         suggestion = late.suggestion?.label
         suggestionWords = late.suggestion?.wordsIfAny
         suggestionTimes = late.suggestion?.timesIfAny
         pending = late.isPending
+        noSuggestion = late.missing
     }
 }
 

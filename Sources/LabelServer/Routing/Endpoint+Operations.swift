@@ -12,7 +12,7 @@ extension Endpoint {
         "undo_acceptance", "change_labels", "update_project", "resolve_flag", "reopen_flag", "import_file",
         "import_previewed_file", "delete_source", "set_archived", "download_tasks", "draw_sample", "remove_sample",
         "start_classifier", "create_offer", "create_offer_choices", "accept_offer", "set_source_language",
-        "preview_spelling",
+        "preview_spelling", "correct_captions", "download_captions", "download_caption_archive",
     ]
 
     /// Finishes the operations that were acknowledged before this call, as far as it depends on them.

@@ -10,6 +10,9 @@ import { gapList } from "./sample-gaps.js";
 
 /** @typedef {import("./learning-view.js").Change} Change */
 
+/** The share that connecting a model holds out. */
+const IMPLIED_HOLDOUT = 0.1;
+
 /**
  * @param {any} project
  * @param {any} status the response of `GET …/sample`
@@ -76,6 +79,7 @@ function proposed({ dispatch }, { tasks }, change) {
   return [
     element("p", {}, t("sample.proposal", { tasks })),
     isHeldOut && element("p", { class: "muted" }, t("sample.held-out", { share: formatPercent(dispatch.holdout) })),
+    isHeldOut && dispatch.holdout === IMPLIED_HOLDOUT && element("p", { class: "hint" }, t("sample.held-out-in-teams")),
     change &&
       flexRow(
         busyButton("button", t("sample.draw"), () => change("put", "sample", {})),

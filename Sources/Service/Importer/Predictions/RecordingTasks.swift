@@ -9,6 +9,8 @@ struct RecordingTasks {
     static let precision = 0.02
     /// By how many seconds a stated time may miss the end of a recording without remark.
     static let maxOvershoot = 1.0
+    /// Among how many tasks an utterance without word times may be divided.
+    static let maxEstimatedTasks = 3
     static let overshootReason: Message =
         "it goes on after the end of its recording; check that the recording is whole, or import it as suggestions"
 
@@ -102,7 +104,10 @@ struct RecordingTasks {
                 if !isCertain(index, among: containing, for: utterance) { shares[index].estimatedRow = utterance.row }
                 continue
             }
-            guard utterance.hasWordTimes || overlapped.isEmpty || mayEstimate && overlapped.count <= 3 else {
+            guard
+                utterance.hasWordTimes || overlapped.isEmpty
+                    || mayEstimate && overlapped.count <= Self.maxEstimatedTasks
+            else {
                 for index in overlapped { shares[index].undividedRow = shares[index].undividedRow ?? utterance.row }
                 continue
             }

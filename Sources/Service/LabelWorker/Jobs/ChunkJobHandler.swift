@@ -1,6 +1,7 @@
 package import AudioChunker
 import FileHashing
 import Foundation
+import Importer
 import LabelServices
 import LabelStore
 import Logging
@@ -54,7 +55,7 @@ struct ChunkJobHandler: Sendable {
                     details: manifest.chunks.map {
                         $0.segment.map { segments[$0].details } ?? ClipDetails(metadata: $0.metadata)
                     },
-                    warnings: manifest.source.problems, under: claim, at: .now)
+                    warnings: manifest.source.problems, under: claim, dividing: DividedCaptions.drafts, at: .now)
             } catch let error as StoreError {
                 // No record references these files, so nothing else would remove them soon.
                 if error.code == .conflict || error.code == .invalid {

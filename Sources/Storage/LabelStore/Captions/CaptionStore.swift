@@ -124,9 +124,13 @@ package struct CaptionStore: Store {
         }
     }
 
+    /// Removes old captions, except for those of files that have become tasks.
     package func removeExpired(at: Timestamp) async throws(StoreError) {
         let expired: [JobID] = try await readAll(
-            "SELECT f.job FROM \(CaptionJob.tables) WHERE j.finished_at < $1 ORDER BY f.job",
+            """
+            SELECT f.job FROM \(CaptionJob.tables) WHERE j.finished_at < $1
+            AND NOT EXISTS (SELECT 1 FROM source s WHERE s.id = f.source AND s.state <> 'failed') ORDER BY f.job
+            """,
             at.advanced(by: .zero - Self.lifetime))
         guard !expired.isEmpty else { return }
         try await revoke { (db) throws(StoreError) in

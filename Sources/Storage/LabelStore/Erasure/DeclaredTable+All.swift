@@ -97,6 +97,9 @@ extension DeclaredTable {
                 .setting: "model", .nothingPersonal: "sha256 content_sha256",
             ],
             .delete(with: .tasks, where: "job IN (\(CaptionJob.unidentified(in: erasedProject)))"),
+            // These became tasks after the erasure had begun.
+            .delete(with: .tasks, where: "source IN (SELECT source FROM chunk WHERE erasure = $1)"),
+            .set("source = NULL, linked_at = NULL", with: .source, where: "source = $1"),
             .delete(with: .user, where: "uploader = $1")),
         DeclaredTable(
             "job",

@@ -11,6 +11,9 @@ package struct ServedTask: Sendable, Hashable {
     package let suggestion: Suggestion?
     /// Whether the project's model has not answered the task yet; see `claimSuggestion`.
     package let mayGetSuggestion: Bool
+    package let missingSuggestion: MissingSuggestion?
+    /// The places to check of the captions that the task starts from, in seconds of its chunk.
+    package let places: [PlaceToCheck]
     /// The annotator's earlier answer and an expert's remark, if it was sent back.
     package let returned: AnswerReturn?
     /// nil unless the form has texts to verify.

@@ -125,15 +125,34 @@ extension LabelingStore.Transaction {
             FROM task t JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source WHERE t.id = $1
             """, assignment.task)
         let (task, chunk, source) = try row.decode(LabelingTask.self, Chunk.self, Source.self)
-        let suggestion = try annotator.seesPredictions ? self.suggestion(with: assignment.id, in: annotator.form) : nil
+        let captions = try captions(of: task.id, for: annotator)
+        let isPrefilled = annotator.seesPredictions || captions != nil
+        let suggestion = try isPrefilled ? self.suggestion(with: assignment.id, in: annotator.form) : nil
         let isWithoutSuggestion = annotator.seesPredictions && suggestion == nil
+        let missing =
+            try isPrefilled && suggestion == nil
+            ? missingSuggestion(with: assignment.id, hasCaptions: captions != nil) : nil
         return ServedTask(
             assignment: assignment, form: annotator.form, task: task, chunk: chunk,
             source: source,
             suggestion: suggestion, mayGetSuggestion: try isWithoutSuggestion ? mayGetSuggestion(assignment.id) : false,
+            missingSuggestion: missing, places: try places(of: captions, in: chunk, with: assignment.id),
             returned: returned, drafts: try drafts(with: assignment, for: annotator, suggestion: suggestion),
             questions: try annotator.form.hasGrown
                 ? shownQuestions(of: assignment, in: project(annotator.project)).map(\.name) : nil)
     }
 
+    /// Returns a chunk's places to check. They are about the captions, so a task that is held out or has another model's
+    /// suggestion has none.
+    private func places(of captions: LinkedCaptions?, in chunk: Chunk, with assignment: AssignmentID)
+        throws(StoreError) -> [PlaceToCheck]
+    {
+        guard let captions, case let places = captions.places(in: chunk.content), !places.isEmpty else { return [] }
+        let isAboutCaptions = try exists(
+            """
+            SELECT 1 FROM assignment a LEFT JOIN prediction p ON p.id = a.prediction
+            WHERE a.id = $1 AND a.withheld IS NULL AND (p.id IS NULL OR p.model = $2)
+            """, assignment, captions.model)
+        return isAboutCaptions ? places : []
+    }
 }

@@ -54,6 +54,7 @@ enum Schema {
         sql(v98JudgeVersions),
         sql(v99FrozenVerdicts),
         sql(v100CaptionTranscripts),
+        sql(v101CaptionTasks),
     ]
 
     /// A migration that only runs statements.

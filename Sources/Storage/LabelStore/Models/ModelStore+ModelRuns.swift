@@ -153,6 +153,8 @@ extension PredictionWriting {
         of source: SourceID, ordinals: ClosedRange<Int>, in project: ProjectID, at: Timestamp
     ) throws(StoreError) {
         guard try exists("SELECT 1 FROM model WHERE project = $1 AND automatic = 1", project) else { return }
+        // A run would have nothing to do; see `LinkedCaptions.keepDraft`.
+        if try linkedCaptions(source) != nil, try randomSample(of: project) == nil { return }
         let firstTask: TaskID? = try fetchOne(
             """
             SELECT MIN(t.id) FROM chunk c CROSS JOIN task t

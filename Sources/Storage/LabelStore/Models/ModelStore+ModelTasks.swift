@@ -37,11 +37,12 @@ package struct UnpredictedTasks: Sendable {
             AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND (m.model IN ($3, $4) OR m.run = $5))
             AND NOT EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id AND p.model IN ($3, $4)
                             AND p.id > s.last_outdated_prediction)
+            AND NOT \(LinkedCaptions.keepDraft(ofSource: "s.id", inRun: "$6"))
         """
     }
 
     fileprivate func arguments(after: TaskID) -> [any SQLConvertible] {
-        [run.project, after, model, earlierVersion ?? model, earlierVersion == nil ? ModelRunID(0) : run.id]
+        [run.project, after, model, earlierVersion ?? model, earlierVersion == nil ? ModelRunID(0) : run.id, run.id]
     }
 }
 
@@ -84,7 +85,7 @@ extension ModelStore {
                     """
                     SELECT t.id, \(Chunk.columns), s.language, s.detected_language
                     \(UnpredictedTasks.sql(condition))
-                    ORDER BY t.id LIMIT $6
+                    ORDER BY t.id LIMIT $7
                     """, selection.arguments(after: after) + [limit]
                 ).decodeAll { (row) throws(StoreError) in
                     try UnpredictedTask(

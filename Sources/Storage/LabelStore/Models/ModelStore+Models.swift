@@ -8,7 +8,7 @@ extension ModelStore {
     /// Connects a model or replaces its settings. Unfinished runs go on with the new ones.
     ///
     /// A project's first model also turns on prefilling, since its predictions would otherwise reach nobody, and
-    /// holds out a tenth of the tasks to measure their effect.
+    /// holds out a tenth of the tasks to measure their effect, once the project is large enough for that.
     ///
     /// - Throws: `.stale` unless the project's model is still `previous`.
     package func connect(
@@ -34,7 +34,8 @@ extension ModelStore {
             if previous == nil, try !db.exists("SELECT 1 FROM model_run WHERE project = $1 LIMIT 1", project) {
                 try db.run(
                     "UPDATE project SET prefill = 1, prefill_is_implied = 1 WHERE id = $1 AND prefill = 0", project)
-                try db.run("UPDATE project SET holdout = 0.1 WHERE id = $1 AND holdout = 0", project)
+                try db.run(
+                    "UPDATE project SET holdout = 0.1, holdout_is_implied = 1 WHERE id = $1 AND holdout = 0", project)
             }
             let settings = model.settings
             let place = settings.url.isEmpty ? "run by Quorum" : "at \(settings.url.withoutUserInfo)"

@@ -49,7 +49,8 @@ extension ProjectStore {
             if options.contains(.members) { try db.copyMembers(of: id, to: copy, by: admin, at: at) }
             try db.run(
                 """
-                UPDATE project SET spares_field_files = (SELECT spares_field_files FROM project WHERE id = $1)
+                UPDATE project SET (spares_field_files, holdout_is_implied) =
+                    (SELECT spares_field_files, holdout_is_implied FROM project WHERE id = $1)
                 WHERE id = $2
                 """,
                 id, copy)

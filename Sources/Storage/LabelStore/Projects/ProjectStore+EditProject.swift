@@ -89,7 +89,8 @@ extension ProjectStore.Transaction {
                 min_chunk = $7, max_chunk = $8, pause = $9, task_order = $10, order_seed = $11, own_uploads = $12,
                 experts = $13, match_rule = $14, scale_lowest = $15, scale_highest = $16, tolerance = $17,
                 overlap = $18, prefill = $19, gold_rate = $20, gold_feedback = $21, gold_accuracy = $22,
-                gold_answers = $23, holdout = $24, form = $25, similarity = $26, kind = $27
+                gold_answers = $23, holdout = $24, form = $25, similarity = $26, kind = $27,
+                holdout_is_implied = CASE WHEN holdout = $24 THEN holdout_is_implied ELSE 0 END
             WHERE id = $1
             """,
             new.id, new.name, new.guidelines, new.policy.agree, new.policy.max, new.policy.normalisation.rawValue,

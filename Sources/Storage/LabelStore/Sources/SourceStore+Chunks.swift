@@ -39,7 +39,7 @@ extension SourceStore {
     @discardableResult
     package func completeChunking(
         of source: SourceID, kind: MediaKind, duration: Double?, chunks: [ChunkContent], details: [ClipDetails]? = nil,
-        warnings: [Message] = [], under claim: JobClaim? = nil, at: Timestamp
+        warnings: [Message] = [], under claim: JobClaim? = nil, dividing divide: CaptionDivision? = nil, at: Timestamp
     ) async throws(StoreError) -> [LabelingTask] {
         try await write { (db) throws(StoreError) in
             if let claim {
@@ -60,6 +60,7 @@ extension SourceStore {
             }
             let details = details ?? chunks.map { _ in ClipDetails() }
             let tasks = try db.addTasks(zip(chunks, details).map(NewChunk.init), to: source, in: project, at: at)
+            try db.addCaptionDrafts(to: nil, of: source, in: project, dividing: divide, at: at)
             db.audit("source.chunked", "source \(source)", detail: "\(chunks.count) chunks", by: nil, at: at)
             return tasks
         }

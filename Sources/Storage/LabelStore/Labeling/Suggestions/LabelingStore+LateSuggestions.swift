@@ -5,6 +5,7 @@ package struct LateSuggestion: Sendable {
     package let suggestion: Suggestion?
     /// Whether a run may still write one.
     package let isPending: Bool
+    package var missing: MissingSuggestion?
 }
 
 extension LabelingStore {
@@ -20,15 +21,22 @@ extension LabelingStore {
             guard locked.state == .live, settings.seesPredictions, !settings.isPaused else {
                 return LateSuggestion(suggestion: nil, isPending: false)
             }
+            var isPending = false
             if try db.mayGetSuggestion(id) {
-                guard let draw = try db.drawHoldout(of: locked.task, for: settings) else {
-                    return LateSuggestion(suggestion: nil, isPending: try db.isQueuedForModel(locked.task))
+                if let draw = try db.drawHoldout(of: locked.task, for: settings) {
+                    try db.run(
+                        "UPDATE assignment SET prediction = $2, withheld = $3, holdout = $4 WHERE id = $1", id,
+                        draw.shown, draw.withheld, draw.share)
+                } else {
+                    isPending = try db.isQueuedForModel(locked.task)
                 }
-                try db.run(
-                    "UPDATE assignment SET prediction = $2, withheld = $3, holdout = $4 WHERE id = $1", id, draw.shown,
-                    draw.withheld, draw.share)
             }
-            return LateSuggestion(suggestion: try db.suggestion(with: id, in: settings.form), isPending: false)
+            var late = LateSuggestion(suggestion: try db.suggestion(with: id, in: settings.form), isPending: isPending)
+            if late.suggestion == nil, !isPending {
+                let hasCaptions = try db.captions(of: locked.task.id, for: settings) != nil
+                late.missing = try db.missingSuggestion(with: id, hasCaptions: hasCaptions)
+            }
+            return late
         }
     }
 }
@@ -47,8 +55,9 @@ extension LabelingStore.Transaction {
     fileprivate func isQueuedForModel(_ task: LockedTask) throws(StoreError) -> Bool {
         try exists(
             """
-            SELECT 1 FROM model_run r
-            WHERE r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2
+            SELECT 1 FROM model_run r CROSS JOIN task t CROSS JOIN chunk c
+            WHERE t.id = $2 AND c.id = t.chunk AND NOT \(LinkedCaptions.keepDraft(ofSource: "c.source", inRun: "r.id"))
+                AND r.project = $1 AND r.state IN ('queued', 'running') AND r.first_task <= $2
                 AND r.scope <> '\(RunScope.labeled)' AND NOT EXISTS (
                 SELECT 1 FROM model_task m WHERE m.task = $2 AND m.model = r.model AND m.outcome <> 'sent')
             LIMIT 1

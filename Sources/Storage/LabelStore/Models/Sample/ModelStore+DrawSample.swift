@@ -144,7 +144,7 @@ extension ModelStore.Transaction {
 
     fileprivate func beginDrawing(_ drawing: SampleDrawing, share: Double, in project: ProjectID) throws(StoreError) {
         try run("UPDATE random_sample SET revision = revision + 1 WHERE project = $1", project)
-        try run("UPDATE project SET holdout = $2 WHERE id = $1", project, share)
+        try run("UPDATE project SET holdout = $2, holdout_is_implied = 0 WHERE id = $1", project, share)
         try run("UPDATE classifier SET is_requested = 1 WHERE project = $1", project)
         try enqueue(.sampling, drawing.rawValue, in: project)
     }

@@ -52,7 +52,8 @@ extension SourceStore {
     /// - Returns: The new tasks in time order, or nil if the user may not move the cut.
     /// - Throws: `.conflict` if either chunk has been replaced or erased in the meantime.
     package func move(
-        _ cut: Cut, to spans: (before: AudioSpan, after: AudioSpan), by mover: CutMover, at: Timestamp
+        _ cut: Cut, to spans: (before: AudioSpan, after: AudioSpan), by mover: CutMover,
+        dividing divide: CaptionDivision? = nil, at: Timestamp
     ) async throws(StoreError) -> [TaskID]? {
         try await write { (db) throws(StoreError) in
             // Lock order: project, source, tasks. The source's lock serialises moves and the ordinals that they take.
@@ -72,6 +73,7 @@ extension SourceStore {
             for (task, span) in zip(newTasks, [spans.before, spans.after]) {
                 try db.inheritTimings(of: [cut.before.chunk.id, cut.after.chunk.id], for: task, span)
             }
+            try db.addCaptionDrafts(to: newTasks, of: source, in: project, dividing: divide, at: at)
             db.audit(
                 "cut.moved", "source \(source)",
                 detail: "tasks \(cut.before.task) \(cut.after.task) replaced by \(newTasks[0]) \(newTasks[1]) "
@@ -121,7 +123,7 @@ extension SourceStore.Transaction {
             let annotator = try annotator(mover.id, in: task.project)
             if try obstacle(to: task, for: annotator, isHeld: true, at: at) != nil { return .needsExpert }
         }
-        // Imported predictions would be lost, but a connected model can write its own again.
+        // Imported predictions would be lost, but a connected model can write its own again, and captions are divided anew.
         let othersWork = try first(
             """
             SELECT 1 FROM task t WHERE t.id IN ($1, $2) AND (
@@ -130,10 +132,11 @@ extension SourceStore.Transaction {
                            WHERE a.task = t.id AND a.annotator <> $3 AND a.state = 'live' AND a.expires_at > $4)
                 OR EXISTS (SELECT 1 FROM adjudication o WHERE o.task = t.id)
                 OR EXISTS (SELECT 1 FROM prediction p WHERE p.task = t.id
-                           AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = p.model))
+                           AND NOT EXISTS (SELECT 1 FROM model_task m WHERE m.task = t.id AND m.model = p.model)
+                           AND NOT EXISTS (SELECT 1 FROM caption_file f WHERE f.source = $5 AND f.model = p.model))
                 OR EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = t.id AND x.outcome = 'accepted')
                 OR EXISTS (SELECT 1 FROM version_example e WHERE e.task = t.id))
-            """, before, after, mover.id, at)
+            """, before, after, mover.id, at, cut.before.chunk.source)
         return othersWork == nil ? nil : .needsExpert
     }
 

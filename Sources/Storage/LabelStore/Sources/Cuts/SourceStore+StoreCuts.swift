@@ -84,7 +84,8 @@ extension SourceStore {
     ///
     /// - Throws: `.quotaFull`, or `.conflict` if the project is archived.
     package func store(
-        _ changes: [SourceChange], in project: ProjectID, by actor: UserID?, at: Timestamp
+        _ changes: [SourceChange], in project: ProjectID, by actor: UserID?, dividing divide: CaptionDivision? = nil,
+        at: Timestamp
     ) async throws(StoreError) -> [SourceChange.Outcome] {
         try await write { (db) throws(StoreError) in
             // Lock order: jobs, project, sources, tasks.
@@ -116,6 +117,9 @@ extension SourceStore {
                 let taken = try db.takenItems(of: change)
                 let tasks = try db.apply(
                     change.without(items: Set(taken)), to: source?.source, in: project, by: actor, at: at)
+                if source != nil, !tasks.isEmpty {
+                    try db.addCaptionDrafts(to: tasks, of: change.id, in: project, dividing: divide, at: at)
+                }
                 return .stored(tasks, takenItems: taken)
             }
         }

@@ -42,16 +42,20 @@ extension SourceStore {
         try await read { (db) throws(StoreError) in try db.rowsOfExisting(items, in: project) }
     }
 
-    /// Returns a file's tasks in order, without those that were replaced or erased.
     package func tasks(of file: UploadedFile) async throws(StoreError) -> [UploadedTask] {
-        try await read { (db) throws(StoreError) in
-            try db.all(
-                """
-                SELECT t.id, \(Chunk.columns) FROM chunk c JOIN task t ON t.chunk = c.id
-                WHERE c.source = $1 AND c.replaced_at IS NULL AND c.erasure IS NULL
-                ORDER BY \(Chunk.position)
-                """, file.source
-            ).decodeAll(TaskID.self, Chunk.self).map { UploadedTask(task: $0, content: $1.content) }
-        }
+        try await read { (db) throws(StoreError) in try db.uploadedTasks(of: file.source) }
+    }
+}
+
+extension ProjectReading {
+    /// Returns a source's tasks in order, without those that were replaced or erased.
+    func uploadedTasks(of source: SourceID) throws(StoreError) -> [UploadedTask] {
+        try all(
+            """
+            SELECT t.id, \(Chunk.columns) FROM chunk c JOIN task t ON t.chunk = c.id
+            WHERE c.source = $1 AND c.replaced_at IS NULL AND c.erasure IS NULL
+            ORDER BY \(Chunk.position)
+            """, source
+        ).decodeAll(TaskID.self, Chunk.self).map { UploadedTask(task: $0, content: $1.content) }
     }
 }
