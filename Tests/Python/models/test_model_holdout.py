@@ -3,6 +3,7 @@
 import pytest
 from scipy.stats import binomtest
 
+from support.erasure import deployment
 from support.models import ModelServer, ProjectModel, transcribe_tones
 from support.planning import Project, team  # noqa: F401
 from support.savings import import_reviews, reviews, take, work
@@ -80,3 +81,27 @@ def test_the_first_model_turns_the_holdout_on(tmp_path, database):
 
             assert project["dispatch"]["holdout"] == (before or 0)
             assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["dispatch"]["holdout"] == after
+
+
+def test_the_first_models_holdout_waits_for_a_team_and_a_hundred_tasks(tmp_path, database):
+    def reasons(root: str) -> set[str | None]:
+        served = [service.answer(root, "lead", "cat") for _ in range(70)]
+        assert all(("suggestion" in each["task"]) != ("no_suggestion" in each["task"]) for each in served)
+        return {each["task"].get("no_suggestion") for each in served}
+
+    def project(name: str, tasks: int, members: dict[str, str], **settings) -> str:
+        root = service.project(name, members, **settings)
+        service.load(root, [{"text": f"Text {n}", "prediction": "cat", "model": "m"} for n in range(tasks)])
+        service.call("PUT", f"{root}/model", {"api": "chat", "url": server.url, "name": "m", "automatic": False})
+        # Which tasks are held out depends on this secret.
+        service.sql("UPDATE project SET gold_secret = 1")
+        return root
+
+    engine = "postgres" if database else "sqlite"
+    with deployment(tmp_path, engine) as service, ModelServer(transcribe_tones) as server:
+        alone = project("Alone", 140, {"vi": "viewer"})
+        assert reasons(alone) == {None}
+        assert reasons(project("Small", 70, {"ann": "annotator"})) == {None}
+        assert reasons(project("Chosen", 70, {}, dispatch={"holdout": 0.1})) == {None, "held_out"}
+        service.call("POST", f"{alone}/members", {"name": "ann", "role": "annotator"})
+        assert reasons(alone) == {None, "held_out"}

@@ -72,10 +72,13 @@ GROWING_WEIGHTS = {
 # A history of transcripts draws these more often, because they do nothing in the others.
 SPEECH_WEIGHTS = {
     files.start_training: 12, files.delete_trained_model: 6, review.replace_spelling: 25, versions.freeze_version: 12,
+    files.caption_file: 8, files.correct_captions: 10, files.download_corrected_captions: 20,
 }
 # A history about stored files makes and removes them so often that they meet erasures, and the backup has some.
 FILE_WEIGHTS = {
     files.caption_file: 110,
+    files.correct_captions: 45,
+    files.download_corrected_captions: 45,
     files.abandon_captions: 12,
     files.delete_captions: 25,
     files.start_training: 60,

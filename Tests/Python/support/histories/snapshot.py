@@ -49,7 +49,7 @@ QUERIES = TASK_PARTS | {
     "export_retention": "SELECT export_days FROM storage_rule WHERE project = :project",
     "sources": "SELECT id, filename, sha256, group_name AS speaker FROM source WHERE project = :project ORDER BY id",
     "captions": """
-        SELECT j.id, j.state, j.failure, x.cues FROM caption_file x JOIN job j ON j.id = x.job
+        SELECT j.id, j.state, j.failure, x.cues, x.source FROM caption_file x JOIN job j ON j.id = x.job
         WHERE j.project = :project ORDER BY j.id""",
     "trainings": """
         SELECT j.id, j.state, j.failure, x.removed FROM training x JOIN job j ON j.id = x.job

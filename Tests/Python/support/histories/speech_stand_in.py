@@ -3,9 +3,14 @@
 The server starts it through `QUORUM_PYTHON`. Cutting, exporting, scoring, storing and deleting are the server's own.
 """
 
+import array
+import base64
 import hashlib
+import io
 import json
+import os
 import sys
+import wave
 from pathlib import Path
 
 WEIGHTS = "model.safetensors"
@@ -16,7 +21,29 @@ SETTINGS = {
 }
 
 
-def serve(model: str) -> None:
+def hear_one_word(wav: str) -> dict:
+    word = "heard" + hashlib.sha256(wav.encode()).hexdigest()[:8]
+    return {"text": word, "words": [{"word": word, "start": 0.1, "end": 0.6, "probability": 0.9}]}
+
+
+def hear_short_sounds(wav: str) -> dict:
+    """Hears each sound between pauses as a word that starts with `zqxw`, but misses sentences of over two seconds."""
+    with wave.open(io.BytesIO(base64.b64decode(wav))) as file:
+        samples, frame = array.array("h", file.readframes(file.getnframes())), file.getframerate() // 50
+    sounds: list[list[int]] = []
+    for index in range(len(samples) // frame):
+        if max(samples[index * frame : (index + 1) * frame]) < 500:
+            continue
+        if not sounds or index - sounds[-1][1] > 20:
+            sounds.append([index, index])
+        sounds[-1][1] = index + 1
+    words = [
+        {"word": f" zqxw{chr(97 + (end - start) % 26)}", "start": start / 50, "end": end / 50, "probability": 0.9}
+        for start, end in sounds if end - start <= 100]
+    return {"text": "".join(word["word"] for word in words), "words": words}
+
+
+def serve(model: str, hear) -> None:
     """Speaks the lines of `ModelRuntime/host.py`. The server asks for the model "Python" to see what is installed."""
 
     def send(value: dict) -> None:
@@ -30,8 +57,7 @@ def serve(model: str) -> None:
         if request.get("task") == "detect":
             send({"language": "en", "probability": 1.0})
         else:
-            word = "heard" + hashlib.sha256(request["wav"].encode()).hexdigest()[:8]
-            send({"text": word, "words": [{"word": word, "start": 0.1, "end": 0.6, "probability": 0.9}]})
+            send(hear(request["wav"]))
 
 
 def run_job(step: str, option: str) -> None:
@@ -51,15 +77,15 @@ def run_job(step: str, option: str) -> None:
         (folder / name).write_text("".join(json.dumps({"id": clip, "prediction": text}) + "\n" for clip in clips))
 
 
-def install(path: Path) -> dict[str, str]:
+def install(path: Path, hear=hear_one_word) -> dict[str, str]:
     """Writes the program, and returns the variables of a server that uses it."""
-    path.write_text(f'#!/bin/sh\nexec "{sys.executable}" -I -S "{__file__}" "$@"\n')
+    path.write_text(f'#!/bin/sh\nHEAR={hear.__name__} exec "{sys.executable}" -I -S "{__file__}" "$@"\n')
     path.chmod(0o755)
     return {"QUORUM_PYTHON": str(path)}
 
 
 if __name__ == "__main__":
     if sys.argv[1] == "-c":
-        serve(sys.argv[3])
+        serve(sys.argv[3], globals()[os.environ["HEAR"]])
     else:
         run_job(*sys.argv[3:])

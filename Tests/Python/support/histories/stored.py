@@ -1,5 +1,6 @@
 """A history's own record of the captions, trained models and exports that a project must have."""
 
+import hashlib
 from dataclasses import dataclass, field
 from pathlib import PurePath
 
@@ -15,15 +16,21 @@ CAPTION_SECONDS = 30 * DAY
 class Caption:
     uploader: int
     filename: str
-    sha256: str
+    content: bytes = field(repr=False)
     group: str | None
     uploaded_at: float
+    # The source that it has become, while that exists.
+    source: int | None = None
+
+    @property
+    def sha256(self) -> str:
+        return hashlib.sha256(self.content).hexdigest()
 
     def is_of(self, source: Row) -> bool:
         return self.sha256 == source.sha256 or PurePath(self.filename).stem == PurePath(source.filename).stem
 
     def may_have_expired(self, now: float) -> bool:
-        return now - self.uploaded_at >= CAPTION_SECONDS
+        return self.source is None and now - self.uploaded_at >= CAPTION_SECONDS
 
 
 @dataclass

@@ -30,8 +30,9 @@ def captions_and_models_go_only_when_named(event: Event, model: Model) -> None:
     stored, reply = model.stored, event.reply.json
     if event.succeeded("caption_file"):
         stored.captions[reply["id"]] = Caption(
-            event.person.id, event.parameters["filename"], hashlib.sha256(event.body).hexdigest(),
-            event.parameters.get("group"), event.time)
+            event.person.id, event.parameters["filename"], event.body, event.parameters.get("group"), event.time)
+    elif event.succeeded("correct_captions"):
+        stored.captions[reply["id"]].source = reply["source"]
     elif event.succeeded("delete_captions"):
         del stored.captions[event.parameters["job"]]
     elif event.succeeded("delete_trained_model"):
@@ -48,6 +49,19 @@ def captions_and_models_go_only_when_named(event: Event, model: Model) -> None:
     stored.captions = {
         job: each for job, each in stored.captions.items() if each.uploader not in model.erased_users}
     check_rows(stored, event.after, event.time)
+
+
+def captions_have_the_labels_of_their_tasks(event: Event, model: Model) -> None:
+    """Whoever downloads them has seen the labels that rest on other people's answers."""
+    if not event.succeeded("download_captions") or event.parameters.get("format") != "txt":
+        return
+    source, text = event.after.captions[event.parameters["job"]].source, "".join(event.reply.content.decode().split())
+    for task in event.after.tasks_in("settled"):
+        if task.source != source or task.gold or task.private_flags or event.after.form:
+            continue
+        assert "".join(task.label.replace("[silence]", "").split()) in text, f"{task.label} is not in {text}"
+        if any(vote.annotator != event.person.id for vote in task.votes):
+            assert event.person.id in {row.account for row in task.readers}, f"task {task.id} was seen unnoticed"
 
 
 def check_rows(stored: Stored, state: Snapshot, now: float) -> None:

@@ -2,9 +2,9 @@
 
 from datetime import timedelta
 
-from support.histories.history import EXPERTS, MANAGERS, History, NothingToDo
+from support.histories.history import EXPERTS, LABELERS, MANAGERS, History, NothingToDo
 from support.histories.laws import files, side_effects
-from support.histories.steps import sources, step
+from support.histories.steps import labeling, sources, step
 from support.histories.steps.versions import RATIOS
 from support.histories.stored import TrainedModel
 
@@ -42,6 +42,25 @@ def abandon_captions(history: History):
     content = history.pick([b"No sound.", sources.recording(next(history.numbers))])
     job = upload_for_captions(history, history.name("talk") + ".mp4", content, waits=history.chance(0.3))
     history.call(history.admin, "delete_captions", job=job)
+
+
+@step(1, "correct_captions")
+def correct_captions(history: History):
+    """The body is the file again, another file, or nothing."""
+    job = history.pick(history.state.captions)
+    content = history.model.stored.captions[job].content
+    body = history.pick([content, content, content, b"", sources.recording(next(history.numbers))])
+    reply = history.call(history.member(*MANAGERS), "correct_captions", body, job=job)
+    assert not reply.ok or body in (content, b""), "captions became the drafts of another recording"
+    if reply.ok:
+        for _ in range(2):
+            labeling.answer_next_task(history, history.member(*LABELERS))
+
+
+@step(1.5, "download_captions")
+def download_corrected_captions(history: History):
+    job = history.pick(row.id for row in history.state.captions.values() if row.source)
+    history.call(history.member(*MANAGERS), "download_captions", job=job, format="txt")
 
 
 @step(0.6)
