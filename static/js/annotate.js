@@ -1,6 +1,7 @@
 // The annotator's desk. This file builds its parts and binds the keys, and `Desk` runs the tasks.
 
 import { showBar } from "./annotate/bar.js";
+import { showCaptionProgress } from "./annotate/caption-progress.js";
 import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
 import { reloadWhenFormChanges } from "./annotate/form-changes.js";
@@ -52,6 +53,7 @@ function start() {
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
   new OutboxView(project, outbox, history);
+  showCaptionProgress({ api, project, outbox });
   reloadWhenFormChanges({ api, project, outbox, queue });
   bindBarKeys(desk, flags, input);
   synchronize(outbox, queue, history);

@@ -7,11 +7,14 @@ export class APIError extends Error {
   status;
   /** The invalid field of the request, if the server named one. */
   field;
+  /** The kind of problem, such as `recording_needed`, if the server named one. */
+  code;
 
-  constructor(status, detail, field) {
+  constructor(status, detail, field, code) {
     super(detail);
     this.status = status;
     this.field = field;
+    this.code = code;
   }
 
   /** Whether a retry may succeed. */
@@ -201,5 +204,5 @@ function parseProblem(status, text) {
   // The server's own limits come with a detail.
   if (status === 413 && !body?.detail) return new ProxyLimitError();
   const detail = body?.detail || t("api.failed", { status });
-  return new APIError(status, detail, body?.field);
+  return new APIError(status, detail, body?.field, body?.code);
 }

@@ -24,7 +24,7 @@ from support.recordings import recording
 from support.run_size import IS_WHOLE, quick_or_whole
 from support.sample_projects import create_model_project, create_sample_projects
 from support.site import running_site
-from support.speech_states import STATES, create_speech_project, show_state
+from support.speech_states import STATES, create_speech_project, serve_with_places, show_state
 
 BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
@@ -49,6 +49,7 @@ SCENES = {
     "audit": ("lead", "/audit", "table"),
     "desk-speech": ("dora", "/annotate/{speech}", "canvas"),
     "desk-draft": ("dora", "/annotate/{drafted}", ".typed-overlay .uncertain"),
+    "desk-places": ("dora", "/annotate/{drafted}", ".places button"),
     "desk-labels": ("dora", "/annotate/{topics}", ".said"),
     "desk-multilabel": ("dora", "/annotate/{multilabel}", ".said"),
     "desk-rating": ("dora", "/annotate/{rating}", ".said"),
@@ -130,6 +131,8 @@ DIALOGS = {
     "lineage": ("export-texts", "lineage.title"),
     "delete-export": ("storage-exports", "export.delete"),
     "worsened": ("speech-result", "speech.worsened"),
+    "read-captions": ("speech-captions-to-check", "speech.captions.read"),
+    "recording-needed": ("speech-captions", "speech.captions.correct"),
     "spelling": ("speech-ready", "spelling.title"),
     "train-anyway": ("speech-gate", "speech.anyway"),
 }
@@ -200,6 +203,8 @@ def open_scene(page, site, scene, projects):
     page.add_init_script(COUNT_REQUESTS)
     if scene.startswith("speech-"):
         show_state(page, site, projects["whisper"], scene.removeprefix("speech-"))
+    if scene == "desk-places":
+        serve_with_places(page)
     if name:
         log_in(page, name, address.format(**projects))
     else:

@@ -125,7 +125,7 @@ def test_labeling_screen_counts_down_the_sample_but_not_for_annotators(site, new
         for _ in range(len(project.answer(last)["call"]) + 1):
             page.keyboard.press("1")
         page.keyboard.press("Control+Enter")
-    expect(page.locator("#sample-end")).to_contain_text("The sample is labeled.")
+    expect(page.locator("#goal")).to_contain_text("The sample is labeled.")
     assert faults_of(page) == []
     page.get_by_role("link", name="See the result").click()
     expect(page.locator("h1")).to_contain_text("of the 200 chats pass.")
@@ -134,7 +134,7 @@ def test_labeling_screen_counts_down_the_sample_but_not_for_annotators(site, new
     annotator = new_page(site.base, viewport=WIDE)
     log_in(annotator, "bea", address.removeprefix(site.base))
     expect(annotator.locator("#tasks-left")).to_contain_text("tasks left")
-    expect(annotator.locator("#sample-end")).to_be_empty()
+    expect(annotator.locator("#goal")).to_be_empty()
 
 
 @pytest.mark.slow

@@ -1,5 +1,7 @@
 """The speech model's page says how things stand, and the other pages lead to it. The tutorial's test trains a model."""
 
+import re
+
 import jsonschema
 import pytest
 from playwright.sync_api import expect
@@ -8,7 +10,7 @@ from support.browser import faults_of, log_in, more_actions
 from support.cuts import bursts
 from support.dictation import Dictation
 from support.erasure import deployment
-from support.speech_states import BASE, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
+from support.speech_states import BASE, DAMAGED, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
 
 OFFER = "Let Whisper write the first transcripts"
 
@@ -28,6 +30,12 @@ def open_state(site, project, new_page):
         return page
 
     return open_page
+
+
+def choose_again(page, name: str) -> None:
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Choose the file").click()
+    chooser.value.set_files({"name": name, "mimeType": "video/mp4", "buffer": b"video"})
 
 
 def test_the_states_are_responses_that_the_api_describes(site):
@@ -106,11 +114,40 @@ def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
     expect(page.get_by_text("Oven.mp4 has no audio.")).to_be_visible()
     page.route("**/captions?*", lambda route: route.fulfill(json=caption(906, "Übung 2", "queued")))
     page.route("**/captions/902", lambda route: route.fulfill(status=204))
-    with page.expect_file_chooser() as chooser:
-        page.get_by_role("button", name="Caption it in German").click()
+    page.get_by_role("button", name="Caption it in German").click()
     with page.expect_request("**/captions?*") as sent, page.expect_request("**/captions/902"):
-        chooser.value.set_files({"name": "Übung 2.mp4", "mimeType": "video/mp4", "buffer": b"video"})
+        choose_again(page, "Übung 2.mp4")
     assert sent.value.url.endswith(f"&language=de&model={BASE.replace('/', '%2F')}")
+
+
+def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(open_state):
+    page = open_state("captions-to-check")
+    expect(page.locator("#headline")).to_contain_text("4 of your 5 videos. Check 7 places")
+    interview, screen, jingle, starter, crumb = page.locator("#captions .caption-files > li").all()
+    for row, texts in [
+        (interview, [DAMAGED, "0:31–0:40 Speech here has no words.", "see 2 more", "Recording kept"]),
+        (screen, ["<b>Desktop</b> · no speech", "Microphone · English · about 9 minutes of speechUsed for these"]),
+        (jingle, ["no words were heard"]), (starter, ["3 of 12 tasks corrected", "Continue correcting"]),
+    ]:
+        for text in texts:
+            expect(row).to_contain_text(text)
+    expect(jingle.get_by_role("button", name="Download")).to_have_count(0)
+    expect(crumb).not_to_contain_text("to check")
+
+    interview.get_by_role("button", name="Read").click()
+    lines = page.get_by_role("dialog").get_by_role("listitem")
+    expect(lines).to_contain_text(["0:01Today we bake a simple <b>loaf</b>.", "0:31–0:40", "0:40Feed", "1:00:31–"])
+    page.keyboard.press("Escape")
+
+    page.route("**/captions?*", lambda route: route.fulfill(json=caption(916, "Screen", "queued")))
+    page.route("**/captions/912", lambda route: route.fulfill(status=204))
+    screen.get_by_role("button", name="Use track 1").click()
+    choose_again(page, "Other.mp4")
+    expect(page.get_by_role("dialog")).to_contain_text(re.compile("You chose .?Other.mp4.?, but"))
+    with page.expect_request("**/captions?*") as sent, page.expect_request("**/captions/912"):
+        choose_again(page, "Screen.mp4")
+    assert sent.value.url.endswith(f"?filename=Screen.mp4&group=Dana&language=en&model={OWN}&track=0")
+    expect(open_state("captions-without-speech").locator("#headline")).to_have_text("No captions were written.")
 
 
 def test_queued_training_and_captions_show_their_place(open_state):

@@ -50,13 +50,31 @@ def caption(id: int, stem: str, state: str, detected: str | None = None, **of_jo
     return {
         "id": id, "job": job(id, "caption", state, **of_job), "filename": f"{stem}.mp4", "name": f"{stem}.srt",
         "group": None, "licence": None, "consent": None,
-        "model": OWN, "language": "en", "detected_language": detected, "cues": 80 if state == "done" else None}
+        "model": OWN, "language": "en", "detected_language": detected, "cues": 80 if state == "done" else None,
+        "warnings": [], "places": [], "track": None, "tracks": [], "keeps_recording": False, "source": None,
+        "tasks": None}
 
 
 CAPTIONS = [
     caption(901, "Shaping a loaf", "done"), caption(902, "Übung 2", "done", "de"),
     caption(903, "Scoring, part 2", "running", progress=0.6), caption(904, "Хлеб", "queued", place=3),
     caption(905, "Oven", "failed", failure="Oven.mp4 has no audio.")]
+PLACES = [
+    {"kind": kind, "start": 31.4 + 600 * number, "end": 39.2 + 600 * number}
+    for number, kind in enumerate(["missing_words", "repeats", "too_many_words"] * 2 + ["repeats"])]
+TRACKS = [
+    {"index": 0, "title": "<b>Desktop</b>", "language": None, "speech_seconds": 0},
+    {"index": 1, "title": "Microphone", "language": "en", "speech_seconds": 540}]
+DAMAGED = "The file is damaged, so 8 seconds of its sound are missing."
+CHECKED = [
+    caption(911, "Interview", "done") | {"places": PLACES, "warnings": [DAMAGED], "keeps_recording": True},
+    caption(912, "Screen", "done") | {"track": 1, "tracks": TRACKS, "group": "Dana"},
+    caption(913, "Jingle", "done") | {"cues": 0},
+    caption(914, "Starter", "done") | {"source": 1, "tasks": {"all": 12, "settled": 3}},
+    caption(915, "Crumb", "done") | {"source": 1, "tasks": {"all": 4, "settled": 4}, "places": PLACES[:1]}]
+SRT = (
+    "1\n00:00:01,000 --> 00:00:04,000\nToday we bake\na simple <b>loaf</b>.\n\n"
+    "2\n00:00:40,500 --> 00:00:43,000\nFeed the levain first.\n\n")
 MEANWHILE = [file | {"model": BASE} for file in CAPTIONS[:3]]
 MISMATCH = {"source": 1, "filename": "Übung 1.m4a", "stated": "en", "detected": "de"}
 TOO_LITTLE = {"training-plan": PLAN | {"obstacle": "too_little", "clips": 0, "seconds": 0}}
@@ -72,6 +90,8 @@ STATES = {
     "few-recordings": training("done", RESULT | {"only_these_recordings": True, "terms": [], "leaked_clips": 2}),
     "worse": training("done", RESULT | {"outcome": "worse", "errors_after": 400, "spoiled_words": 298}),
     "captions": training("done", RESULT) | {"captions": {"captions": CAPTIONS}},
+    "captions-to-check": training("done", RESULT) | {"captions": {"captions": CHECKED}},
+    "captions-without-speech": training("done", RESULT) | {"captions": {"captions": CHECKED[2:3]}},
     "captions-while-training": training("running", stage="training") | {"captions": {"captions": MEANWHILE}},
     "captions-before-result": training("done", RESULT) | {"captions": {"captions": MEANWHILE[:1]}},
     "failed": training("failed", failure="The disk is full."),
@@ -110,5 +130,18 @@ def show_state(page, site, project: int, state: str) -> None:
             route.fallback()
 
     page.route(f"**{root}/**", respond)
+    page.route(f"**{root}/captions/*/file?*", lambda route: route.fulfill(body=SRT))
     workers = {"live": 1, "unserved_kinds": ["train"] if state == "no-worker" else []}
     page.route("**/api/v1/workers", lambda route: route.fulfill(json=workers))
+
+
+def serve_with_places(page) -> None:
+    """Gives the first task that the page is served two places to check."""
+
+    def respond(route):
+        served = route.fetch().json()
+        served["task"]["places"] = [
+            {"kind": "missing_words", "start": 0.2, "end": 0.7}, {"kind": "repeats", "start": 1.1, "end": 1.5}]
+        route.fulfill(json=served)
+
+    page.route("**/assignments?*", respond)

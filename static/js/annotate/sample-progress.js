@@ -63,7 +63,7 @@ export class SampleProgress {
     this.#hasHeldDrawnTask ||= holdsDrawnTask;
     const isPastEnd = comesFirst && this.#hasHeldDrawnTask && !holdsDrawnTask;
     const state = open + contested === 0 ? "done" : open === 0 || isPastEnd ? "rest" : null;
-    renderIfChanged(byId("sample-end"), state, () => (state ? this.#endNotice(state) : []));
+    renderIfChanged(byId("goal"), state, () => (state ? this.#endNotice(state) : []));
   }
 
   /** @param {string} state */

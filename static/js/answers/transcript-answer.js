@@ -9,6 +9,7 @@ import { snippetEditor } from "./snippets.js";
 import { TagBar } from "./tag-bar.js";
 import { insertWords } from "./text-editing.js";
 import { UncertainWords } from "./uncertain-words.js";
+import { WordPlayback } from "./word-playback.js";
 import { WordSuggestions } from "./word-suggestions.js";
 
 /** The input for a transcript, with the project's tags, the person's snippets and suggested words. */
@@ -26,20 +27,22 @@ export class TranscriptAnswer {
   #tags;
   #suggestions;
   #uncertain;
+  #playback;
 
-  constructor(project, { api, root, onChange, isInForm }) {
+  constructor(project, { api, root, player, onChange, isInForm }) {
     this.#field.id = isInForm || document.getElementById("transcript") ? uniqueID("other-transcript") : "transcript";
     this.#field.addEventListener("input", onChange);
     this.#tags = new TagBar(root, (text) => insertWords(this.#field, text));
     this.#suggestions = new WordSuggestions(this.#field);
     this.#uncertain = new UncertainWords(this.#field, root);
+    this.#playback = new WordPlayback(this.#field, root, player);
     const question = questionText(project, t("answers.question.transcript"));
     const label = element("label", { class: "muted", for: this.#field.id }, question);
     this.parts = [
       element(
         "div",
         { class: "stack tight transcript" },
-        element("div", { class: "transcript-heading" }, label, this.#uncertain.legend),
+        element("div", { class: "transcript-heading" }, label, this.#uncertain.legend, this.#playback.button),
         element("div", { class: "transcript-field" }, this.#field, this.#uncertain.overlay),
         this.#suggestions.element,
         this.#tags.element,
@@ -57,11 +60,12 @@ export class TranscriptAnswer {
     this.#field.readOnly = isLocked;
   }
 
-  show({ language, suggestion = "", suggestion_words: words = [] }, value) {
+  show({ language, suggestion = "", suggestion_words: words = [], suggestion_times: times = [] }, value) {
     this.#field.lang = languageTag(language);
     this.#field.value = value;
     this.#suggestions.close();
     this.#uncertain.show(suggestion, words);
+    this.#playback.show(times);
   }
 
   focus() {
@@ -88,6 +92,7 @@ function transcriptSettings() {
   return [
     fixedKeyList("transcript"),
     preferenceSwitch("suggests-words", t("answers.suggests-words")),
+    preferenceSwitch("click-plays-word", t("answers.click-plays-word")),
     snippetEditor(),
   ];
 }

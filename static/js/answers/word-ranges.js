@@ -64,6 +64,7 @@ export function wholeWords(ranges, text) {
   return ranges.filter(({ start, end }) => starts.has(start) && ends.has(end));
 }
 
-function wordsOf(text) {
+/** @type {(text: string) => {text: string, start: number, end: number}[]} */
+export function wordsOf(text) {
   return [...text.matchAll(WORD)].map(({ 0: word, index }) => ({ text: word, start: index, end: index + word.length }));
 }

@@ -34,6 +34,8 @@ export const ACTIONS = {
   faster: ["Ctrl+ArrowUp"],
   loop: ["Alt+L"],
   context: ["Alt+A"],
+  "play-word": ["Alt+H"],
+  "play-place": ["Alt+Y"],
   "zoom-in": ["Alt+I"],
   "zoom-out": ["Alt+O"],
   spectrogram: ["Alt+P"],

@@ -2,6 +2,7 @@ import { t } from "../i18n/messages.js";
 import { bindKey } from "../keys/keys.js";
 import { onPreferencesChange } from "../keys/preferences.js";
 import { Controls, SPEEDS } from "./controls.js";
+import { PlaceList } from "./places.js";
 import { RecordingLoader } from "./recording-loader.js";
 import { Recording } from "./recording.js";
 import { changeSetting, settings } from "./settings.js";
@@ -28,6 +29,7 @@ export class Player extends EventTarget {
   #transport = new Transport();
   #tape;
   #controls;
+  #places = new PlaceList(({ start, end }) => this.playSpan(start, end));
   #task = null;
   #recording = null;
   #track = null;
@@ -51,7 +53,7 @@ export class Player extends EventTarget {
     this.#tape.showsSpectrogram = settings.spectrogram;
     const actions = this.#actions();
     this.#controls = new Controls(controls, { ...actions, speed: (rate) => this.#setRate(rate) }, this.#options);
-    controls.append(...this.#transport.elements);
+    controls.append(this.#places.element, ...this.#transport.elements);
     this.#transport.addEventListener("change", () => this.#show());
     this.#transport.addEventListener("error", () => this.#controls.notice.show("bad", t("player.unsupported")));
     this.#tape.scrubber.addEventListener("seek", (event) => this.#transport.seek(event.detail));
@@ -67,7 +69,8 @@ export class Player extends EventTarget {
   /**
    * Downloads the whole recording, so that playing and seeking work offline, and starts it if autoplay is on.
    *
-   * @param {{id: number, audio: string, peaks: string, chunk: {duration: number}}} task
+   * @param {{id: number, audio: string, peaks: string, chunk: {duration: number},
+   *   places?: import("./places.js").Place[]}} task
    */
   async load(task) {
     this.unload();
@@ -76,6 +79,7 @@ export class Player extends EventTarget {
     const track = new Track([recording]);
     [this.#task, this.#recording, this.#track] = [task, recording, track];
     this.#tape.show(track, recording.duration);
+    this.#places.show(task.places ?? []);
     this.#show();
     try {
       const [blob] = await Promise.all([recording.loadAudio(), recording.loadPeaks()]);
@@ -110,6 +114,7 @@ export class Player extends EventTarget {
     this.#hasNeighbours = false;
     this.#controls.notice.clear();
     this.#tape.show(null, 0);
+    this.#places.show([]);
     this.#transport.unload();
   }
 
@@ -130,6 +135,7 @@ export class Player extends EventTarget {
     return this.#transport;
   }
 
+  /** @returns {Recording | null} */
   get recording() {
     return this.#recording;
   }
@@ -142,6 +148,11 @@ export class Player extends EventTarget {
     if (loops) this.#transport.setLoop(true, [from, to]);
     if (loops || to - from > MAX_EXCERPT_SECONDS) this.#reportFailure(this.#transport.play());
     else this.#playExcerpt(from, to, true);
+  }
+
+  /** Plays a short span once. The chunk keeps its position and its loop. */
+  playAside(from, to) {
+    if (this.isLoaded) this.#playExcerpt(from, Math.min(to, from + MAX_EXCERPT_SECONDS), true);
   }
 
   #zoom(factor) {
@@ -174,6 +185,8 @@ export class Player extends EventTarget {
     }
     const onRelease = () => this.#transport.pause();
     bindKey("play-while-held", () => this.#reportFailure(this.#transport.play()), { ...scope, onRelease });
+    const hasPlaces = () => this.#places.places.length > 0;
+    bindKey("play-place", () => this.#places.playNext(), { within, when: hasPlaces, isListed: hasPlaces });
   }
 
   async #loadNeighbours() {
@@ -226,7 +239,7 @@ export class Player extends EventTarget {
 
   #show() {
     const duration = this.#recording?.duration ?? 0;
-    this.#tape.scrubber.waveform.mark({ region: this.#transport.region });
+    this.#tape.scrubber.waveform.mark({ region: this.#transport.region, places: this.#places.places });
     this.#tape.position = this.#transport.position;
     const state = { duration, rate: this.#rate, hasNeighbours: this.#hasNeighbours, playsSpan: this.#playsSpan };
     this.#controls.show(this.#transport, state);

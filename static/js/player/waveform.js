@@ -44,7 +44,7 @@ export class Waveform {
    * Changes what is drawn over the waveform. Each mark is in seconds, or null.
    *
    * @param {object} marks `playhead`; `tintedUntil`, up to which the waveform has the accent colour; `cut`; `region` as
-   *   `[start, end]`; and `extent`, the `[start, end]` that a zoomed view is part of
+   *   `[start, end]`; `extent`, the `[start, end]` that a zoomed view is part of; and the `places` to check
    */
   mark(marks) {
     if (Object.entries(marks).every(([name, value]) => this.#marks[name] === value)) return;
@@ -137,7 +137,7 @@ export class Waveform {
     if (!this.#layers) return;
     const { width, height } = this.#canvas;
     const { plain, tinted, spectrogram, waveHeight, colors, scale } = this.#layers;
-    const { playhead = null, tintedUntil = null, cut = null, region, extent } = this.#marks;
+    const { playhead = null, tintedUntil = null, cut = null, region, extent, places = [] } = this.#marks;
     const { from, to } = this.#view;
     const context = this.#canvas.getContext("2d");
     const x = (seconds) => Math.round(((seconds - from) / (to - from)) * width);
@@ -150,6 +150,10 @@ export class Waveform {
       fill(color, Math.min(Math.max(x(seconds) - thickness / 2, 0), width - thickness), 0, thickness, height);
     };
     context.clearRect(0, 0, width, height);
+    for (const { start, end } of places) {
+      fill(colors.place, x(start), 0, x(end) - x(start), height);
+      fill(colors.warn, x(start), 0, x(end) - x(start), 4 * scale);
+    }
     if (region) fill(colors.region, x(region[0]), 0, x(region[1]) - x(region[0]), height);
     for (const edge of region ?? []) line(colors.accent, edge, scale);
     context.drawImage(plain, 0, 0);
@@ -172,7 +176,10 @@ function resolveColors(canvas) {
     canvas.style.color = `var(${token})`;
     return getComputedStyle(canvas).color;
   };
-  const tokens = { wave: "--wave", accent: "--accent", region: "--accent-soft", page: "--page", ink: "--ink" };
+  const tokens = {
+    wave: "--wave", accent: "--accent", region: "--accent-soft", page: "--page", ink: "--ink", warn: "--warn",
+    place: "--warn-soft",
+  };
   return Object.fromEntries(Object.entries(tokens).map(([name, token]) => [name, resolve(token)]));
 }
 

@@ -1,13 +1,15 @@
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { consentField, detailField, licenceField } from "../sources/detail-fields.js";
+import { languageOptions } from "../sources/languages.js";
 import { showUploadRequirements } from "../sources/upload-requirements.js";
+import { labeledBox } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
 import { warnBeforeLeaving } from "../ui/unsaved.js";
 
-/** @typedef {Record<string, string>} Details the `group`, `consent` and `licence` of an upload, if stated */
+/** @typedef {Record<string, string>} Details the options of an upload that are stated, by their names in the API */
 
-/** Asks for the speaker of the files to caption, and for what the project requires of every upload. */
+/** Asks for the language and speaker of the files to caption, whether to keep them, and what the project requires. */
 export class CaptionDetails {
   #page;
   #requirements = element("ul", { class: "note", hidden: true });
@@ -22,8 +24,17 @@ export class CaptionDetails {
     this.#page = page;
     const hint = t("speech.captions.speaker-hint");
     const speaker = detailField("group", { label: t("speech.captions.speaker"), hint });
-    const fields = element("div", { class: "columns" }, speaker, Object.values(this.#fields));
-    this.#form = buildForm([this.#requirements, fields], { action: "", submit: async () => this.#release() });
+    const language = detailField("language", {
+      label: t("speech.captions.language"), hint: t("speech.captions.language-hint"), suggestions: languageOptions(),
+    });
+    const fields = element("div", { class: "columns" }, language, speaker, Object.values(this.#fields));
+    const keep = element(
+      "div",
+      {},
+      labeledBox({ name: "keep_recording", "aria-describedby": "keep-hint" }, t("speech.captions.keep")),
+      element("p", { class: "hint", id: "keep-hint" }, t("speech.captions.keep-hint")),
+    );
+    this.#form = buildForm([this.#requirements, fields, keep], { action: "", submit: async () => this.#release() });
     this.element = this.#form.element;
     this.element.classList.add("caption-details", "dense");
     this.#button = /** @type {HTMLElement} */ (this.element.querySelector("button"));
@@ -40,7 +51,8 @@ export class CaptionDetails {
 
   /** @returns {Details} */
   get values() {
-    const entries = ["group", ...Object.keys(this.#fields)].map((name) => [name, this.#form.text(name)]);
+    const entries = ["language", "group", ...Object.keys(this.#fields)].map((name) => [name, this.#form.text(name)]);
+    if (new FormData(this.element).has("keep_recording")) entries.push(["keep_recording", "true"]);
     return Object.fromEntries(entries.filter(([, value]) => value !== ""));
   }
 

@@ -6,7 +6,7 @@ import { line } from "../ui/section.js";
 /** Sends the files to caption one after another, and lists those that the server does not have yet. */
 export class CaptionUploads {
   element = element("ul", { class: "lines caption-files" });
-  /** @type {Map<number, {file: File, options: Record<string, string>}>} the upload behind each caption file */
+  /** @type {Map<number, File>} the recording behind each caption file */
   sent = new Map();
   #page;
   #details;
@@ -27,8 +27,7 @@ export class CaptionUploads {
 
   /**
    * @param {File} file
-   * @param {Record<string, string>} options the file's details, and the model and the language unless they are the
-   *   default ones
+   * @param {Record<string, string>} options the upload's query, without the file's name
    * @param {number} [replaced] a caption file to remove once the server has the video
    */
   add(file, options, replaced) {
@@ -51,7 +50,7 @@ export class CaptionUploads {
       try {
         const address = `${path}/captions?${new URLSearchParams({ filename: name, ...options })}`;
         const { id } = await api.upload(address, file, (/** @type {number} */ share) => (progress.value = share));
-        this.sent.set(id, { file, options });
+        this.sent.set(id, file);
         if (replaced) await api.deleteIfPresent(`${path}/captions/${replaced}`);
         await this.#onSent();
         row.remove();

@@ -1,25 +1,26 @@
-import { actionButton, byId, element, flexRow, renderIfChanged, saveFile, stack } from "../dom.js";
+import { byId, element, renderIfChanged, stack } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
 import { isLocal } from "../model/local-models.js";
 import { sortOf } from "../sources/file-sorts.js";
-import { languageName } from "../sources/languages.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { filesIn } from "../ui/folders.js";
 import { Notice } from "../ui/notice.js";
-import { rowAction } from "../ui/row-action.js";
-import { line } from "../ui/section.js";
 import { isActive } from "../versions/verdict.js";
+import { CaptionCorrections } from "./caption-corrections.js";
 import { CaptionDetails } from "./caption-details.js";
-import { openCaptionDialog } from "./caption-dialog.js";
+import { CaptionDownloads } from "./caption-downloads.js";
+import { requestFile } from "./caption-file-request.js";
+import { readCaptions } from "./caption-reader.js";
+import { captionRow } from "./caption-row.js";
 import { CaptionUploads } from "./caption-uploads.js";
 import { modelName, muted } from "./parts.js";
+import { hasCaptions, openPlaces } from "./state.js";
 
 /** @typedef {import("./state.js").State} State */
 /** @typedef {import("./state.js").CaptionFile} CaptionFile */
 
-const FORMATS = ["srt", "vtt", "txt"];
 const MAX_SKIPPED_NAMES = 5;
 
 /** The third step: videos go in, and a caption file comes out for each. */
@@ -28,15 +29,13 @@ export class CaptionsStep {
   #refresh;
   #details;
   #uploads;
-  #format;
-  #footer;
+  #downloads;
+  #corrections;
   /** @type {string | null} the caption files for which the remaining quota was last loaded */
   #countedFiles = null;
   #entry = stack();
   #skipped = new Notice();
   #list = element("ul", { class: "lines caption-files" });
-  #downloadAll = actionButton("button", t("speech.captions.download-all"), () =>
-    saveFile(this.#url("caption-archive")));
 
   /**
    * @param {import("./state.js").Page} page
@@ -47,22 +46,19 @@ export class CaptionsStep {
     this.#refresh = () => refresh("captions");
     this.#details = new CaptionDetails(page);
     this.#uploads = new CaptionUploads(page, this.#details, this.#refresh);
-    const formats = FORMATS.map((value) => element("option", { value }, t(`speech.format.${value}`)));
-    const attributes = { class: "input", "aria-label": t("speech.captions.format"), on: { change: this.#refresh } };
-    this.#format = element("select", attributes, formats);
-    const retention = element("p", { class: "caption" }, t("speech.captions.kept"));
-    this.#footer = flexRow(this.#downloadAll, this.#format, retention);
+    this.#downloads = new CaptionDownloads(page, this.#refresh);
+    this.#corrections = new CaptionCorrections(page, this.#refresh);
     const files = [this.#skipped.element, this.#list, this.#uploads.element];
-    this.element = stack(this.#entry, this.#details.element, files, this.#footer);
+    this.element = stack(this.#details.element, this.#entry, files, this.#downloads.element);
   }
 
   /** @type {(state: State) => any[]} */
   headline({ captions }) {
     const count = captions.length;
-    const ready = captions.filter(isReady).length;
+    const ready = captions.filter(hasCaptions).length;
     if (count === 0) return [t("speech.captions.title"), t("speech.captions.no-tasks")];
     const key = ready === count ? "speech.captions.all-ready" : "speech.captions.some-ready";
-    if (ready > 0) return [t(key, { count, ready }), t("speech.captions.read-first")];
+    if (ready > 0) return [t(key, { count, ready }), adviceOn(captions)];
     if (captions.some(({ job }) => job.state === "running")) return [t("speech.captions.writing")];
     return [t(captions.some(({ job }) => isActive(job)) ? "speech.captions.queued" : "speech.captions.none")];
   }
@@ -82,13 +78,15 @@ export class CaptionsStep {
       this.#page.notice.attempt(() => this.#details.load());
     }
     // Progress alone must not replace a button that is being pressed.
-    const rows = [this.#format.value, captions.map(({ id, name, job }) => [id, name, job.state, waitingState(job)])];
+    const rows = captions.map((file) =>
+      ({ ...file, job: [file.job.state, waitingState(file.job)], name: this.#downloads.nameOf(file) }));
     renderIfChanged(this.#list, rows, () => captions.map((file) => this.#row(file, trainings)));
     for (const { id, job } of captions.filter((file) => file.job.state === "running")) {
       byId(`caption-${id}`).setAttribute("value", String(job.progress));
     }
-    this.#footer.hidden = !captions.some(isReady);
-    this.#downloadAll.classList.toggle("primary", isLeading);
+    this.#downloads.element.hidden = !captions.some(hasCaptions);
+    this.#downloads.allButton.classList.toggle("primary", isLeading);
+    this.#corrections.follow(captions);
   }
 
   /** @type {(model: string, trainings: State["trainings"]) => HTMLElement} */
@@ -115,58 +113,60 @@ export class CaptionsStep {
     else this.#skipped.clear();
   }
 
-  /** @param {string} resource */
-  #url(resource) {
-    return this.#page.api.url(`${this.#page.path}/${resource}?format=${this.#format.value}`);
-  }
-
   /** @type {(file: CaptionFile, trainings: State["trainings"]) => HTMLElement} */
   #row(file, trainings) {
-    const { api, path } = this.#page;
-    const { id, job, detected_language: detected } = file;
-    const name = isReady(file) ? file.name.replace(/srt$/, this.#format.value) : file.filename;
-    const url = this.#url(`captions/${id}/file`);
-    /** @type {(text: string, run: () => any) => HTMLElement} */
-    const action = (text, run) => rowAction(text, `${text}: ${name}`, run);
-    const remove = () => api.deleteIfPresent(`${path}/captions/${id}`).then(this.#refresh);
-    const download = action(t("speech.captions.download"), () => saveFile(url));
-    download.classList.remove("quiet");
-    return line(element("bdi", {}, name), captionRemark(file, trainings), flexRow(
-      job.state === "running" && element("progress", { id: `caption-${id}`, "aria-label": name }),
-      detected && action(t("speech.captions.redo", { language: languageName(detected) }), () =>
-        this.#redo(file, detected, trainings)),
-      isReady(file) && [action(t("speech.captions.read"), () => openCaptionDialog(api, url, name)), download],
-      action(t(isActive(job) ? "common.cancel" : "speech.remove"), remove),
-    ));
+    const { api, path, project } = this.#page;
+    const baseModel = trainings.find(({ model }) => model === file.model)?.base_model ?? file.model;
+    return captionRow(file, { name: this.#downloads.nameOf(file), project, trainings }, {
+      read: () => readCaptions(this.#page, file),
+      correct: () => this.#corrections.start(file, this.#uploads.sent.get(file.id)),
+      download: () => this.#downloads.download(file),
+      remove: () => api.deleteIfPresent(`${path}/captions/${file.id}`).then(this.#refresh),
+      // A trained model knows only the language that it learned.
+      useLanguage: (language) => this.#redo(file, { language, model: baseModel }),
+      useTrack: (track) => this.#redo(file, { track }),
+    });
   }
 
   /**
-   * Captions a video again with the original Whisper. After a reload, the user has to choose the video once more.
+   * Captions a video again, with some of its options changed. After a reload, the user has to choose the video once more.
    *
-   * @type {(file: CaptionFile, language: string, trainings: State["trainings"]) => void}
+   * @type {(file: CaptionFile, changes: Partial<CaptionFile>) => void}
    */
-  #redo({ id, model, filename, group, licence, consent }, language, trainings) {
-    const options = { language, model: trainings.find((training) => training.model === model)?.base_model ?? model };
-    /** @type {(video: File, details: Record<string, string>) => void} */
-    const send = (video, details) =>
-      this.#uploads.add(video, { ...details, ...options }, video.name === filename ? id : undefined);
-    const kept = this.#uploads.sent.get(id);
-    if (kept) return send(kept.file, kept.options);
-    const chooser = element("input", { type: "file" });
-    const stated = Object.fromEntries(Object.entries({ group, licence, consent }).filter(([, value]) => value));
-    chooser.addEventListener("change", () => {
-      for (const video of chooser.files) {
-        if (video.name === filename) send(video, /** @type {Record<string, string>} */ (stated));
-        else this.#details.startWhenComplete([video], send);
-      }
+  #redo(file, changes) {
+    const { id, filename: name, tasks } = file;
+    const options = uploadOptions({ ...file, ...changes });
+    // Captions that somebody has begun to correct stay beside the new ones.
+    const send = (/** @type {File} */ video) => this.#uploads.add(video, options, tasks ? undefined : id);
+    const held = this.#uploads.sent.get(id);
+    if (held) return send(held);
+    requestFile({
+      title: t("speech.captions.redo-title"),
+      reason: t("speech.captions.redo-needs", { name }),
+      use(video) {
+        if (video.name !== name) throw new Error(t("speech.captions.other-file", { chosen: video.name, name }));
+        send(video);
+      },
     });
-    chooser.click();
   }
 }
 
-/** @param {CaptionFile} file */
-function isReady({ job, cues }) {
-  return job.state === "done" && cues !== 0;
+/**
+ * Returns the query with which a file is captioned as before.
+ *
+ * @param {CaptionFile} file
+ * @returns {Record<string, string>}
+ */
+export function uploadOptions({ group, licence, consent, language, model, track, tracks, keeps_recording: isKept }) {
+  const options = { group, licence, consent, language, model, track: tracks.length > 0 ? track : null, keep_recording: isKept || null };
+  return Object.fromEntries(Object.entries(options).flatMap(([name, value]) => (value === null ? [] : [[name, String(value)]])));
+}
+
+/** @param {CaptionFile[]} captions */
+function adviceOn(captions) {
+  const count = captions.flatMap(openPlaces).length;
+  if (count > 0) return t("speech.captions.check-places", { count });
+  return t(captions.some(({ warnings }) => warnings.length > 0) ? "speech.captions.read-warnings" : "speech.captions.read-first");
 }
 
 /**
@@ -179,16 +179,4 @@ function captioningModel({ model, trainings }) {
   const improved = trainings.find((training) =>
     training.model && training.result?.outcome === "better" && (chosen === null || training.base_model === chosen));
   return improved?.model ?? chosen ?? trainings.at(0)?.base_model ?? null;
-}
-
-/** @type {(file: CaptionFile, trainings: State["trainings"]) => unknown} */
-function captionRemark({ job, cues, filename, model, language, detected_language: detected }, trainings) {
-  const warning = (/** @type {string} */ text) => element("b", { class: "needs-look" }, text);
-  if (job.state === "failed") return element("bdi", { class: "error" }, job.failure ?? t("jobs.failed"));
-  if (job.state === "queued") return waitingState(job);
-  if (job.state !== "done") return t(`job-state.${job.state === "running" ? "transcribing" : job.state}`);
-  if (cues === 0) return warning(t("speech.captions.silent"));
-  if (!detected || !language) return t("speech.captions.from", { name: filename, model: modelName(model, trainings) });
-  const languages = { detected: languageName(detected), used: languageName(language) };
-  return warning(t("speech.captions.other-language", languages));
 }

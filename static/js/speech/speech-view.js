@@ -1,4 +1,4 @@
-import { byId } from "../dom.js";
+import { byId, scrollToAnchor } from "../dom.js";
 import { WorkerNotice } from "../jobs/waiting.js";
 import { standingOf } from "../model/standing.js";
 import { showHeadline } from "../ui/headline.js";
@@ -20,7 +20,7 @@ export class SpeechView {
   /** @type {import("./state.js").State | null} */
   #state = null;
   /** @type {import("./state.js").StepName | undefined} the step that the user has turned to */
-  #chosen;
+  #chosen = location.hash === "#captions" ? "captions" : undefined;
   /** @type {{model?: string, settled: number, at: number} | null} what the plan was last requested for */
   #planned = null;
   #latestLoad = 0;
@@ -62,6 +62,7 @@ export class SpeechView {
       model, predictions, mismatches, detected, standing, local, tasks, recordings, plan, trainings, captions,
     };
     this.#show(this.#state);
+    if (!known) scrollToAnchor();
     this.#loadPlan(this.#state);
     const work = this.#page.project.archived_at ? [] : unfinishedWork(this.#state);
     this.#workerNotice.watch(work);

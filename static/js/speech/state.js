@@ -20,7 +20,10 @@ import { isActive } from "../versions/verdict.js";
  *   seconds: number, min_clips: number, estimated_seconds: number}} Plan
  * @typedef {{id: number, job: Job, filename: string, name: string, model: string, language: string | null,
  *   detected_language: string | null, cues: number | null, group: string | null, licence: string | null,
- *   consent: string | null}} CaptionFile
+ *   consent: string | null, warnings: string[], places: import("../player/places.js").Place[], track: number | null,
+ *   tracks: Track[], keeps_recording: boolean, source: number | null,
+ *   tasks: {all: number, settled: number} | null}} CaptionFile
+ * @typedef {{index: number, title: string | null, language: string | null, speech_seconds: number}} Track
  * @typedef {"suggestions" | "training" | "captions"} StepName
  */
 
@@ -64,6 +67,29 @@ export function dueStep({ model, standing, tasks, plan, trainings: [latest], cap
   return hasEnough || (tasks.open === 0 && tasks.settled > 0) ? "training" : "suggestions";
 }
 
+/** @param {CaptionFile} file */
+export function hasCaptions({ job, cues, tasks }) {
+  return job.state === "done" && (cues !== 0 || Boolean(tasks?.settled));
+}
+
+/**
+ * Whether the file's recording is on its way to becoming tasks.
+ *
+ * @param {CaptionFile} file
+ */
+export function isBeingCut({ source, tasks }) {
+  return source !== null && tasks === null;
+}
+
+/**
+ * Returns a file's places to check, or none once all of its tasks are corrected.
+ *
+ * @param {CaptionFile} file
+ */
+export function openPlaces({ places, tasks }) {
+  return tasks?.all && tasks.settled >= tasks.all ? [] : places;
+}
+
 /** @param {Training[]} trainings */
 export function isTraining(trainings) {
   return trainings.some(({ job }) => isActive(job));
@@ -76,6 +102,8 @@ export function isTraining(trainings) {
  * @returns {import("../jobs/waiting.js").Work[]}
  */
 export function unfinishedWork({ standing: { run }, trainings, captions }) {
+  /** @type {import("../jobs/waiting.js").Work[]} */
   const kinds = [...trainings, ...captions].filter(({ job }) => isActive(job)).map(({ job }) => job.kind);
+  if (captions.some(isBeingCut)) kinds.push("chunk");
   return run && isActive(run) ? ["suggestions", ...kinds] : kinds;
 }
