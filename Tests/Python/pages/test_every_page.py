@@ -189,6 +189,8 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     scene, key = DIALOGS[dialog]
     page = open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects)
     catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
+    if dialog == "recording-needed":
+        page.expected.append("409")
     if dialog in ("terms", "shortcuts"):
         page.locator("#help").click()
     if dialog in ("lookup", "recent-actions"):

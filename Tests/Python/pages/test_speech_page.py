@@ -125,13 +125,14 @@ def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(op
     expect(page.locator("#headline")).to_contain_text("4 of your 5 videos. Check 7 places")
     interview, screen, jingle, starter, crumb = page.locator("#captions .caption-files > li").all()
     for row, texts in [
-        (interview, [DAMAGED, "0:31–0:40 Speech here has no words.", "see 2 more", "Recording kept"]),
+        (interview, [f"{DAMAGED.capitalize()}.", "0:31–0:40 Speech here has no words.", "see 2 more", "Recording kept"]),
         (screen, ["<b>Desktop</b> · no speech", "Microphone · English · about 9 minutes of speechUsed for these"]),
         (jingle, ["no words were heard"]), (starter, ["3 of 12 tasks corrected", "Continue correcting"]),
     ]:
         for text in texts:
             expect(row).to_contain_text(text)
     expect(jingle.get_by_role("button", name="Download")).to_have_count(0)
+    expect(screen).not_to_contain_text("numbered from 0")
     expect(crumb).not_to_contain_text("to check")
 
     interview.get_by_role("button", name="Read").click()
@@ -147,7 +148,23 @@ def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(op
     with page.expect_request("**/captions?*") as sent, page.expect_request("**/captions/912"):
         choose_again(page, "Screen.mp4")
     assert sent.value.url.endswith(f"?filename=Screen.mp4&group=Dana&language=en&model={OWN}&track=0")
-    expect(open_state("captions-without-speech").locator("#headline")).to_have_text("No captions were written.")
+
+
+def test_file_without_speech_is_no_success_and_can_be_tried_anyway(open_state):
+    page = open_state("captions-without-speech")
+    expect(page.locator("#headline")).to_have_text("No captions were written.")
+    expect(page.get_by_role("button", name="Download all")).to_be_hidden()
+    page.route("**/captions?*", lambda route: route.fulfill(json=caption(916, "Jingle", "queued")))
+    page.route("**/captions/913", lambda route: route.fulfill(status=204))
+    page.get_by_role("button", name="Try anyway").click()
+    with page.expect_request("**/captions?*all_chunks=true"):
+        choose_again(page, "Jingle.mp4")
+
+
+def test_recording_that_cannot_be_cut_into_tasks_says_why(open_state):
+    page = open_state("captions-not-cut")
+    expect(page.locator("#captions")).to_contain_text("could not be prepared for correcting. The disk is full.")
+    expect(page.get_by_role("button", name="Correct: Starter.srt")).to_be_visible()
 
 
 def test_queued_training_and_captions_show_their_place(open_state):

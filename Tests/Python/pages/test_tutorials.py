@@ -44,6 +44,7 @@ ANNOUNCEMENTS = {
     "vm-tempgreetactive": "Votre message temporaire est actuellement en fonction.",
     "vm-whichbox": "Pour laisser un message, entrez le numéro de la boîte vocale.",
 }
+CORRECTED_CAPTION = "Veuillez laisser votre message après la tonalité, sur la boîte zéro."
 # What each person answers, by a word of the ticket. All three differ on the crushed box.
 TOPICS = {"charged": "billing", "delivered": "delivery", "lamp": "product", "invoice": "billing", "next": "delivery"}
 ON_THE_BOX = {"Amira": "delivery", "Ben": "product", "Chen": "billing"}
@@ -157,21 +158,30 @@ def caption_a_folder(tutorial, page):
     folder.mkdir()
     subprocess.run(["ffmpeg", "-v", "error", "-i", SOUNDS / "vm-intro.wav", folder / "Boîte vocale.mp4"], check=True)
     (folder / "notes.txt").write_text("Not a video.")
+    page.get_by_label("Keep the recordings").check()
     choose_folder(tutorial, page, folder)
     expect(page.locator("#captions")).to_contain_text("Left out: notes.txt")
     expect(page.locator("#headline")).to_contain_text("Captions are ready for 1 video", timeout=MODEL_PATIENCE)
-    expect(page.locator("#captions li")).to_contain_text(["Your own model"])
+    expect(page.locator("#captions li").first).to_contain_text("Your own model")
+    page.get_by_role("button", name="Read").click()
+    expect(page.get_by_role("dialog").get_by_role("listitem").first).to_contain_text("0:0")
+    page.keyboard.press("Escape")
+
+
+def correct_captions(tutorial, page):
+    page.get_by_role("button", name="Correct: Boîte vocale.srt").click()
+    page.wait_for_url("**/annotate/*")
+    task = shown_task(page)
+    page.get_by_role("textbox").first.fill(CORRECTED_CAPTION)
+    with page.expect_response("**/annotation"):
+        page.keyboard.press("Enter")
+    wait_until_gone(page, task)
+    tutorial.press(page, "Back to the captions")
+    page.get_by_label("Length of lines").select_option("long")
     with zipfile.ZipFile(download(tutorial, page, "Download all")) as archive:
         [name] = archive.namelist()
         captions = archive.read(name).decode()
-    assert Path(name).name == "Boîte vocale.srt" and "-->" in captions
-    page.get_by_role("button", name="Read and correct").click()
-    editor = page.get_by_role("dialog").get_by_label("Captions")
-    expect(editor).to_have_value(captions)
-    editor.fill(captions.upper())
-    with page.expect_download() as corrected:
-        page.get_by_role("dialog").get_by_role("button", name="Download").click()
-    assert corrected.value.path().read_text() == captions.upper()
+    assert Path(name).name == "Boîte vocale.srt" and "-->" in captions and "zéro" in captions
 
 
 def cancel_another_training(tutorial, page):
@@ -215,6 +225,7 @@ def test_whisper(tmp_path, new_page, count, options):
         correct_suggestions(tutorial, page, count)
         train(tutorial, page, options)
         caption_a_folder(tutorial, page)
+        correct_captions(tutorial, page)
         cancel_another_training(tutorial, page)
         trace_and_delete_the_model(page)
         page.close()

@@ -52,7 +52,7 @@ def caption(id: int, stem: str, state: str, detected: str | None = None, **of_jo
         "group": None, "licence": None, "consent": None,
         "model": OWN, "language": "en", "detected_language": detected, "cues": 80 if state == "done" else None,
         "warnings": [], "places": [], "track": None, "tracks": [], "keeps_recording": False, "source": None,
-        "tasks": None}
+        "tasks": None, "all_chunks": False}
 
 
 CAPTIONS = [
@@ -65,10 +65,11 @@ PLACES = [
 TRACKS = [
     {"index": 0, "title": "<b>Desktop</b>", "language": None, "speech_seconds": 0},
     {"index": 1, "title": "Microphone", "language": "en", "speech_seconds": 540}]
-DAMAGED = "The file is damaged, so 8 seconds of its sound are missing."
+DAMAGED = "the file declares 60 s but contains 52 s of audio: it may be cut off"
+CHOSEN = "it has 2 audio streams; stream 1 was cut (numbered from 0)"
 CHECKED = [
     caption(911, "Interview", "done") | {"places": PLACES, "warnings": [DAMAGED], "keeps_recording": True},
-    caption(912, "Screen", "done") | {"track": 1, "tracks": TRACKS, "group": "Dana"},
+    caption(912, "Screen", "done") | {"track": 1, "tracks": TRACKS, "group": "Dana", "warnings": [CHOSEN]},
     caption(913, "Jingle", "done") | {"cues": 0},
     caption(914, "Starter", "done") | {"source": 1, "tasks": {"all": 12, "settled": 3}},
     caption(915, "Crumb", "done") | {"source": 1, "tasks": {"all": 4, "settled": 4}, "places": PLACES[:1]}]
@@ -92,6 +93,7 @@ STATES = {
     "captions": training("done", RESULT) | {"captions": {"captions": CAPTIONS}},
     "captions-to-check": training("done", RESULT) | {"captions": {"captions": CHECKED}},
     "captions-without-speech": training("done", RESULT) | {"captions": {"captions": CHECKED[2:3]}},
+    "captions-not-cut": {"captions": {"captions": [CHECKED[3] | {"tasks": None}]}},
     "captions-while-training": training("running", stage="training") | {"captions": {"captions": MEANWHILE}},
     "captions-before-result": training("done", RESULT) | {"captions": {"captions": MEANWHILE[:1]}},
     "failed": training("failed", failure="The disk is full."),
@@ -120,6 +122,7 @@ def show_state(page, site, project: int, state: str) -> None:
     usual = {"training-plan": PLAN, "trainings": {"trainings": []}, "captions": {"captions": []}}
     responses = usual | STATES[state]
     responses["model"] = site.lead.call("GET", f"{root}/model") | responses.get("model", {})
+    responses["source-search?state=failed"] = {"sources": [{"id": 1, "failure": "The disk is full."}]}
     responses["model/local"] = site.lead.call("GET", f"{root}/model/local") | {"install_command": None}
 
     def respond(route):
@@ -131,6 +134,8 @@ def show_state(page, site, project: int, state: str) -> None:
 
     page.route(f"**{root}/**", respond)
     page.route(f"**{root}/captions/*/file?*", lambda route: route.fulfill(body=SRT))
+    needed = {"code": "recording_needed", "detail": "Send the file again."}
+    page.route(f"**{root}/captions/*/tasks?*", lambda route: route.fulfill(status=409, json=needed))
     workers = {"live": 1, "unserved_kinds": ["train"] if state == "no-worker" else []}
     page.route("**/api/v1/workers", lambda route: route.fulfill(json=workers))
 

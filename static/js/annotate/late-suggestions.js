@@ -13,7 +13,7 @@ export class LateSuggestions {
     this.#api = api;
   }
 
-  /** Calls `onArrival` once `held.task` has got a suggestion, unless `stop` is called first. */
+  /** Calls `onArrival` once `held.task` has got a suggestion or a reason for having none, unless `stop` is called first. */
   waitFor(held, onArrival) {
     this.stop();
     if (held.task.may_get_suggestion && !held.task.suggestion) this.#ask((this.#wait = { held, onArrival }));
@@ -32,7 +32,7 @@ export class LateSuggestions {
     const { pending = false, ...suggestion } = result;
     byId("suggestion-pending").hidden = !pending;
     if (pending) this.#timer = setTimeout(() => this.#ask(wait), POLL_INTERVAL_MS);
-    if (!suggestion.suggestion) return;
+    if (!suggestion.suggestion && !suggestion.no_suggestion) return;
     Object.assign(wait.held.task, suggestion);
     wait.onArrival();
   }

@@ -16,6 +16,7 @@ export class TaskView {
   #feedback = new Notice(byId("feedback"));
   #context = element("div", { class: "notice", id: "context", hidden: true });
   #suggested = element("p", { class: "muted", id: "suggested", hidden: true }, t("desk.suggested"));
+  #noSuggestion = element("p", { class: "muted", id: "no-suggestion", hidden: true });
   #choiceSubmits = element("span", { class: "caption", id: "choice-submits", hidden: true }, t("desk.choice-submits"));
   #whisperOffer = element("p", { class: "notice-area note", id: "whisper-offer", hidden: true });
   /** @type {(task: any) => void} is told the task that is shown, or null */
@@ -29,7 +30,8 @@ export class TaskView {
     this.#project = page.project;
     const pane = byId("task-pane");
     const pending = element("p", { class: "muted", id: "suggestion-pending", hidden: true }, t("desk.suggestion-pending"));
-    this.screen = new TaskScreen(page, pane, { ...options, notices: [this.#context, this.#suggested, pending] });
+    const notices = [this.#context, this.#suggested, this.#noSuggestion, pending];
+    this.screen = new TaskScreen(page, pane, { ...options, notices });
     const { actions } = this.screen;
     actions.button("silence").classList.add("push");
     actions.row.append(this.#choiceSubmits);
@@ -44,12 +46,18 @@ export class TaskView {
     task.assignment = assignment;
     const remark = returned && [element("p", {}, t("desk.returned")), returned.remark && quoted(returned.remark)];
     this.#suggested.hidden = !task.suggestion || Boolean(returned);
+    // While a suggestion may still come, another line says so.
+    this.#explainMissingSuggestion(returned || task.may_get_suggestion ? undefined : task.no_suggestion);
     this.#nameButtons(t("desk.submit"), t("desk.skip"));
     this.#show(task, draft || returned?.answer || task.suggestion || "", { context: remark, tone: "warn" });
   }
 
-  /** Fills in a suggestion that arrived after its task, without interrupting the recording or a dialog. */
+  /**
+   * Fills in a suggestion that arrived after its task, without interrupting the recording or a dialog. If none will come,
+   * says why.
+   */
   showSuggestion(task) {
+    if (!task.suggestion) return this.#explainMissingSuggestion(task.no_suggestion);
     const hadFocus = byId("answer").contains(document.activeElement);
     this.screen.input.show(task, task.suggestion);
     if (hadFocus) this.screen.focus();
@@ -61,7 +69,7 @@ export class TaskView {
   showOwn({ task, answer, counted, changeable }, draft) {
     const closed = counted ? t("desk.own.closed") : t("desk.refused.kept");
     const context = element("p", {}, changeable ? t("desk.own.correcting") : closed);
-    this.#suggested.hidden = true;
+    this.#suggested.hidden = this.#noSuggestion.hidden = true;
     this.#nameButtons(t("desk.own.save"), t("desk.own.back"));
     this.#show(task, (changeable && draft) || answer, { context, isLocked: !changeable });
     if (!changeable) this.screen.actions.button("skip").focus();
@@ -99,6 +107,12 @@ export class TaskView {
     this.screen.show(task, { value, isLocked });
     this.#showSubmitHint();
     this.onShow(task);
+  }
+
+  /** @param {string} [reason] */
+  #explainMissingSuggestion(reason) {
+    this.#noSuggestion.hidden = !reason;
+    if (reason) this.#noSuggestion.textContent = t(`desk.no-suggestion.${reason.replace("_", "-")}`);
   }
 
   #nameButtons(submit, skip) {

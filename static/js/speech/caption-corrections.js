@@ -7,16 +7,19 @@ import { requestFile } from "./caption-file-request.js";
 /** Turns a captioned file into tasks, and opens the first of them once the recording has been cut. */
 export class CaptionCorrections {
   #page;
+  #details;
   #refresh;
   /** @type {number | null} the caption file whose tasks the user is waiting for */
   #awaited = null;
 
   /**
    * @param {import("./state.js").Page} page
+   * @param {import("./caption-details.js").CaptionDetails} details
    * @param {() => Promise<void>} refresh
    */
-  constructor(page, refresh) {
+  constructor(page, details, refresh) {
     this.#page = page;
+    this.#details = details;
     this.#refresh = refresh;
   }
 
@@ -24,20 +27,19 @@ export class CaptionCorrections {
    * @param {CaptionFile} file
    * @param {File} [held] its recording, if the browser still has it
    */
-  async start({ id, filename: name, keeps_recording: isKept, source }, held) {
-    if (isKept || source !== null) {
-      try {
-        return await this.#makeTasks(id);
-      } catch (/** @type {any} */ error) {
-        if (error.code !== "recording_needed") throw error;
-      }
+  async start(file, held) {
+    try {
+      // Also without a kept recording, because the project may have the file, or the server may refuse for another reason.
+      return await this.#makeTasks(file);
+    } catch (/** @type {any} */ error) {
+      if (error.code !== "recording_needed") throw error;
     }
     requestFile({
       title: t("speech.captions.correct-title"),
-      reason: t("speech.captions.not-kept", { name }),
+      reason: t("speech.captions.not-kept", { name: file.filename }),
       consequence: t("speech.captions.becomes-tasks"),
       held,
-      use: (recording, onProgress) => this.#makeTasks(id, recording, onProgress),
+      use: (recording, onProgress) => this.#makeTasks(file, recording, onProgress),
     });
   }
 
@@ -54,13 +56,17 @@ export class CaptionCorrections {
   }
 
   /**
-   * @param {number} id
+   * @param {CaptionFile} file
    * @param {Blob} recording empty if the server has it
    * @param {(share: number) => void} onProgress
    */
-  async #makeTasks(id, recording = new Blob(), onProgress = () => {}) {
-    await this.#page.api.upload(`${this.#page.path}/captions/${id}/tasks`, recording, onProgress);
-    this.#awaited = id;
+  async #makeTasks(file, recording = new Blob(), onProgress = () => {}) {
+    // The project may have come to require a consent or a licence since the file was captioned.
+    const missing = Object.entries(this.#details.values)
+      .filter(([name]) => (name === "consent" || name === "licence") && file[name] === null);
+    const address = `${this.#page.path}/captions/${file.id}/tasks?${new URLSearchParams(missing)}`;
+    await this.#page.api.upload(address, recording, onProgress);
+    this.#awaited = file.id;
     await this.#refresh();
   }
 }

@@ -9,6 +9,7 @@ import { languageName } from "../sources/languages.js";
 import { rowAction } from "../ui/row-action.js";
 import { line } from "../ui/section.js";
 import { isActive } from "../versions/verdict.js";
+import { warningsOf } from "./caption-warnings.js";
 import { modelName, paragraph, roughTime } from "./parts.js";
 import { hasCaptions, isBeingCut, openPlaces } from "./state.js";
 
@@ -20,6 +21,7 @@ import { hasCaptions, isBeingCut, openPlaces } from "./state.js";
  * @property {() => unknown} correct
  * @property {() => unknown} download
  * @property {() => unknown} remove
+ * @property {() => unknown} useAllChunks
  * @property {(language: string) => unknown} useLanguage
  * @property {(track: number) => unknown} useTrack
  */
@@ -40,9 +42,11 @@ export function captionRow(file, { name, project, trainings }, commands) {
   const download = action(t("speech.captions.download"), commands.download);
   download.classList.remove("quiet");
   const mayCorrect = hasCaptions(file) || file.places.length > 0;
+  const isEmpty = job.state === "done" && !mayCorrect;
   const buttons = flexRow(
     job.state === "running" && element("progress", { id: `caption-${id}`, "aria-label": title }),
     hasCaptions(file) && action(t("speech.captions.read"), commands.read),
+    isEmpty && !file.all_chunks && action(t("speech.captions.try-anyway"), commands.useAllChunks),
     mayCorrect && correctButton(file, project, action, commands),
     hasCaptions(file) && download,
     action(t(isActive(job) ? "common.cancel" : "speech.remove"), commands.remove),
@@ -57,6 +61,7 @@ function remark(file, trainings) {
   if (job.state === "failed") return element("bdi", { class: "error" }, job.failure ?? t("jobs.failed"));
   if (job.state === "queued") return waitingState(job);
   if (job.state !== "done") return t(`job-state.${job.state === "running" ? "transcribing" : job.state}`);
+  if (file.cutFailure) return element("bdi", { class: "error", role: "alert" }, t("speech.captions.not-cut", { reason: file.cutFailure }));
   if (isBeingCut(file)) return element("b", { role: "status" }, t("speech.captions.cutting"));
   if (tasks) return element("b", {}, t("speech.captions.corrected", { settled: tasks.settled, count: tasks.all }));
   if (!hasCaptions(file)) return element("b", { class: "needs-look" }, t("speech.captions.empty"));
@@ -75,11 +80,8 @@ function correctButton(file, project, action, { correct }) {
 }
 
 /** @type {(file: CaptionFile, action: Action, commands: Commands) => HTMLElement | false} */
-function warningNote({ warnings, language, detected_language: detected }, action, { useLanguage }) {
-  // Captions of earlier releases have a detected language, but no warnings.
-  const texts = warnings.length === 0 && detected && language
-    ? [t("speech.captions.other-language", { detected: languageName(detected), used: languageName(language) })]
-    : warnings;
+function warningNote(file, action, { useLanguage }) {
+  const [texts, detected] = [warningsOf(file), file.detected_language];
   const redo = detected && action(t("speech.captions.redo", { language: languageName(detected) }), () => useLanguage(detected));
   return texts.length > 0 && note("warn", texts.map((text) => paragraph(text)), redo && flexRow(redo));
 }
@@ -110,7 +112,9 @@ function trackNote({ job, track, tracks }, action, { useTrack }) {
     const text = facts.map((fact, position) => [position > 0 && " · ", element("bdi", {}, fact)]);
     return element("li", { class: "row" }, element("span", {}, text), choice);
   });
-  return note("", element("ul", { class: "tracks", "aria-label": t("speech.track.list") }, items));
+  const leavesSpeechOut = tracks.some(({ index, speech_seconds: seconds }) => index !== track && seconds > 0);
+  const heading = leavesSpeechOut && paragraph(element("b", {}, t("speech.track.more-speech")));
+  return note(leavesSpeechOut ? "warn" : "", heading, element("ul", { class: "tracks", "aria-label": t("speech.track.list") }, items));
 }
 
 /** @type {(tone: string, ...content: unknown[]) => HTMLElement} */

@@ -15,6 +15,7 @@ import { requestFile } from "./caption-file-request.js";
 import { readCaptions } from "./caption-reader.js";
 import { captionRow } from "./caption-row.js";
 import { CaptionUploads } from "./caption-uploads.js";
+import { warningsOf } from "./caption-warnings.js";
 import { modelName, muted } from "./parts.js";
 import { hasCaptions, openPlaces } from "./state.js";
 
@@ -47,7 +48,7 @@ export class CaptionsStep {
     this.#details = new CaptionDetails(page);
     this.#uploads = new CaptionUploads(page, this.#details, this.#refresh);
     this.#downloads = new CaptionDownloads(page, this.#refresh);
-    this.#corrections = new CaptionCorrections(page, this.#refresh);
+    this.#corrections = new CaptionCorrections(page, this.#details, this.#refresh);
     const files = [this.#skipped.element, this.#list, this.#uploads.element];
     this.element = stack(this.#details.element, this.#entry, files, this.#downloads.element);
   }
@@ -124,6 +125,7 @@ export class CaptionsStep {
       remove: () => api.deleteIfPresent(`${path}/captions/${file.id}`).then(this.#refresh),
       // A trained model knows only the language that it learned.
       useLanguage: (language) => this.#redo(file, { language, model: baseModel }),
+      useAllChunks: () => this.#redo(file, { all_chunks: true }),
       useTrack: (track) => this.#redo(file, { track }),
     });
   }
@@ -157,16 +159,18 @@ export class CaptionsStep {
  * @param {CaptionFile} file
  * @returns {Record<string, string>}
  */
-export function uploadOptions({ group, licence, consent, language, model, track, tracks, keeps_recording: isKept }) {
-  const options = { group, licence, consent, language, model, track: tracks.length > 0 ? track : null, keep_recording: isKept || null };
-  return Object.fromEntries(Object.entries(options).flatMap(([name, value]) => (value === null ? [] : [[name, String(value)]])));
+function uploadOptions({ group, licence, consent, language, model, track, tracks, keeps_recording, all_chunks }) {
+  const details = { group, licence, consent, language, model };
+  const choices = { track: tracks.length > 0 ? track : null, keep_recording: keeps_recording, all_chunks };
+  const stated = Object.entries({ ...details, ...choices }).filter(([, value]) => value !== null && value !== false);
+  return Object.fromEntries(stated.map(([name, value]) => [name, String(value)]));
 }
 
 /** @param {CaptionFile[]} captions */
 function adviceOn(captions) {
   const count = captions.flatMap(openPlaces).length;
   if (count > 0) return t("speech.captions.check-places", { count });
-  return t(captions.some(({ warnings }) => warnings.length > 0) ? "speech.captions.read-warnings" : "speech.captions.read-first");
+  return t(captions.some((file) => warningsOf(file).length > 0) ? "speech.captions.read-warnings" : "speech.captions.read-first");
 }
 
 /**

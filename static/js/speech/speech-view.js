@@ -4,7 +4,7 @@ import { standingOf } from "../model/standing.js";
 import { showHeadline } from "../ui/headline.js";
 import { CaptionsStep } from "./captions-step.js";
 import { MyWords } from "./my-words.js";
-import { dueStep, isTraining, unfinishedWork } from "./state.js";
+import { dueStep, isBeingCut, isTraining, unfinishedWork } from "./state.js";
 import { SuggestionsStep } from "./suggestions-step.js";
 import { TrainingStep } from "./training-step.js";
 
@@ -52,6 +52,7 @@ export class SpeechView {
       ...["model", "trainings", "captions", "counts", "source-search?limit=1"].map((path) => this.#get(path)),
       known?.local ?? this.#get("model/local"),
     ]);
+    await this.#addCutFailures(captions);
     if (load !== this.#latestLoad) return;
     const { model, predictions, language_mismatches: mismatches, detected_languages: detected } = status;
     const standing = standingOf(model, runs);
@@ -73,6 +74,14 @@ export class SpeechView {
   /** @param {string} resource */
   #get(resource) {
     return this.#page.api.get(`${this.#page.path}/${resource}`);
+  }
+
+  /** @param {import("./state.js").CaptionFile[]} captions */
+  async #addCutFailures(captions) {
+    const waiting = captions.filter(isBeingCut);
+    if (waiting.length === 0) return;
+    const { sources } = await this.#get("source-search?state=failed");
+    for (const file of waiting) file.cutFailure = sources.find((/** @type {any} */ { id }) => id === file.source)?.failure;
   }
 
   /** @param {import("./state.js").State} state */

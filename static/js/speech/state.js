@@ -22,7 +22,8 @@ import { isActive } from "../versions/verdict.js";
  *   detected_language: string | null, cues: number | null, group: string | null, licence: string | null,
  *   consent: string | null, warnings: string[], places: import("../player/places.js").Place[], track: number | null,
  *   tracks: Track[], keeps_recording: boolean, source: number | null,
- *   tasks: {all: number, settled: number} | null}} CaptionFile
+ *   tasks: {all: number, settled: number} | null, all_chunks: boolean, cutFailure?: string}} CaptionFile the page adds
+ *   `cutFailure` if the file's source has failed
  * @typedef {{index: number, title: string | null, language: string | null, speech_seconds: number}} Track
  * @typedef {"suggestions" | "training" | "captions"} StepName
  */
@@ -77,8 +78,8 @@ export function hasCaptions({ job, cues, tasks }) {
  *
  * @param {CaptionFile} file
  */
-export function isBeingCut({ source, tasks }) {
-  return source !== null && tasks === null;
+export function isBeingCut({ source, tasks, cutFailure }) {
+  return source !== null && tasks === null && !cutFailure;
 }
 
 /**
