@@ -125,7 +125,8 @@ def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(op
     expect(page.locator("#headline")).to_contain_text("4 of your 5 videos. Check 7 places")
     interview, screen, jingle, starter, crumb = page.locator("#captions .caption-files > li").all()
     for row, texts in [
-        (interview, [f"{DAMAGED.capitalize()}.", "0:31–0:40 Speech here has no words.", "see 2 more", "Recording kept"]),
+        (interview, [f"{DAMAGED.capitalize()}.", "Recording kept"]),
+        (interview, ["0:31–0:40 Speech here has no words.", "see 2 more"]),
         (screen, ["<b>Desktop</b> · no speech", "Microphone · English · about 9 minutes of speechUsed for these"]),
         (jingle, ["no words were heard"]), (starter, ["3 of 12 tasks corrected", "Continue correcting"]),
     ]:
