@@ -91,7 +91,7 @@ def test_the_wording_of_every_template_is_translated_and_its_labels_stay_distinc
 
 
 def test_the_messages_that_a_page_recognises_are_the_servers(page_source, swift_messages):
-    calls = re.findall(r"\bserverMessage\(\s*([\"'].*?),?\s*\);", page_source, re.DOTALL)
+    calls = re.findall(r"\bserverMessage\(\s*([\"'].*?),?\s*\)[;,]", page_source, re.DOTALL)
     named = {"".join(text for _, text in re.findall(r"([\"'])(.*?)\1", call)) for call in calls}
     assert named and named <= set(swift_messages)
 
