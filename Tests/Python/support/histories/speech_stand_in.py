@@ -1,6 +1,6 @@
 """Takes the place of the Python that runs and trains Whisper, and needs only moments.
 
-The server starts it through `QUORUM_PYTHON`. Cutting, exporting, scoring, storing and deleting are the server's own.
+The server starts it through `QUORUM_PYTHON`. Cutting, exporting, testing, storing and deleting are the server's own.
 """
 
 import array
@@ -60,21 +60,16 @@ def serve(model: str, hear) -> None:
             send(hear(request["wav"]))
 
 
-def run_job(step: str, option: str) -> None:
+def train(option: str) -> None:
     """Does what `quorum_data.whisper._job` does. Each training gets other weights."""
     folder = Path(json.loads(Path(option.removeprefix("--arguments-from=")).read_text())[0])
     lineage = (folder / "export/lineage.jsonl").read_text()
-    if step == "train":
-        draft = folder / "training"
-        draft.mkdir(exist_ok=True)
-        (draft / WEIGHTS).write_text(f"{folder.name} {hashlib.sha256(lineage.encode()).hexdigest()}")
-        for name, settings in SETTINGS.items():
-            (draft / name).write_text(json.dumps(settings))
-        draft.rename(folder / "model")
-        return
-    clips = [row["id"] for row in map(json.loads, lineage.splitlines()) if row["split"] == "test"]
-    for name, text in (("before.jsonl", "bed screen"), ("after.jsonl", "red green")):
-        (folder / name).write_text("".join(json.dumps({"id": clip, "prediction": text}) + "\n" for clip in clips))
+    draft = folder / "training"
+    draft.mkdir(exist_ok=True)
+    (draft / WEIGHTS).write_text(f"{folder.name} {hashlib.sha256(lineage.encode()).hexdigest()}")
+    for name, settings in SETTINGS.items():
+        (draft / name).write_text(json.dumps(settings))
+    draft.rename(folder / "model")
 
 
 def install(path: Path, hear=hear_one_word) -> dict[str, str]:
@@ -88,4 +83,4 @@ if __name__ == "__main__":
     if sys.argv[1] == "-c":
         serve(sys.argv[3], globals()[os.environ["HEAR"]])
     else:
-        run_job(*sys.argv[3:])
+        train(sys.argv[4])

@@ -2,12 +2,14 @@
 
 import json
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import datasets
 from huggingface_hub import DatasetCard
 
+LANGUAGE_HELP = "the code of the Whisper language to use for all clips, such as es (default: each clip's own)"
 MAX_SECONDS = 30
 # The difference of two times can exceed a clip's length by a rounding error.
 TOLERANCE = 1e-6
@@ -38,6 +40,16 @@ class Export:
         return list(self._splits)
 
     def clips(self, split: str) -> Any:
+        """The features and the transcript of each clip of a split."""
+        return self._short_clips(split).select_columns(["id", "input_features", "text"]).with_format("torch")
+
+    def recordings(self, split: str) -> Iterator[tuple[str, bytes]]:
+        """The ID and the FLAC file of each clip of a split."""
+        clips = self._short_clips(split).select_columns(["id", "audio"])
+        for row in clips.cast_column("audio", datasets.Audio(decode=False)):
+            yield row["id"], row["audio"]["bytes"]
+
+    def _short_clips(self, split: str) -> Any:
         """The clips of a split that Whisper hears to their end. It would learn to invent the rest of the others."""
         data = self._splits[split]
         times = data.select_columns(["id", "start", "end"])
@@ -48,7 +60,7 @@ class Export:
                 f"such as {min(too_long)}"
             )
         kept = [index for index, key in enumerate(times["id"]) if key not in too_long]
-        return data.select(kept).select_columns(["id", "input_features", "text"]).with_format("torch")
+        return data.select(kept)
 
     def _read_languages(self) -> dict[str, str | None]:
         # Earlier releases wrote the codes only into the dataset card.

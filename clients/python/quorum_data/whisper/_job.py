@@ -1,4 +1,4 @@
-"""The process in which a server trains or tests a model. `TrainingJobHandler.swift` is the other end."""
+"""The process in which a server trains a model. `TrainingJobHandler.swift` is the other end."""
 
 import errno
 import json
@@ -18,7 +18,7 @@ NEARLY_FULL_BYTES = 16 << 20
 
 
 def main() -> None:
-    step, option = sys.argv[1:]
+    _, option = sys.argv[1:]
     folder, base, *options = json.loads(Path(option.removeprefix("--arguments-from=")).read_bytes())
     _yield_to_server()
     # The cache has copies of the data, which must not outlive the job.
@@ -28,10 +28,7 @@ def main() -> None:
         # The libraries read the environment when they are imported.
         from . import _job_steps
 
-        if step == "train":
-            _job_steps.train(Path(folder), base, options)
-        else:
-            _job_steps.test(Path(folder), base)
+        _job_steps.train(Path(folder), base, options)
     except (Exception, SystemExit) as error:
         if code := _exhaustion(error):
             sys.exit(code)

@@ -1,7 +1,6 @@
-"""`train` and `score` as a server runs them: in the job's folder, with progress, and resuming after a crash."""
+"""`train` as a server runs it: in the job's folder, with progress, and resuming after a crash."""
 
 import errno
-import itertools
 import os
 import shutil
 import sys
@@ -10,11 +9,9 @@ from pathlib import Path
 from typing import Any
 
 import torch
-from transformers import TrainerCallback, TrainerControl, TrainerState, logging
+from transformers import TrainerCallback, TrainerControl, TrainerState
 
-from . import _score, _train
-from ._export import MAX_SECONDS, Export
-from ._model import Whisper
+from . import _train
 
 CHECKPOINT_SECONDS = 300
 #: Marks a checkpoint whose files are all on disk.
@@ -41,28 +38,6 @@ def train(folder: Path, base: str, options: list[str]) -> None:
     _train.main(arguments, [Checkpoints(output)])
     _sync(output)
     output.rename(folder / "model")
-
-
-def test(folder: Path, base: str) -> None:
-    """Writes both models' transcripts of the test split to `before.jsonl` and `after.jsonl`."""
-    logging.set_verbosity_error()
-    model = folder / "model"
-    _remove_checkpoints(model)
-    # The log has the names of recordings, and people share their models.
-    for log in model.glob("steps-*.jsonl"):
-        log.rename(folder / log.name)
-    export = Export(str(folder / "export"))
-    if "test" not in export.splits or not (clips := export.clips("test")):
-        sys.exit(f"error: no clip is left to test on; cut the recordings into tasks of up to {MAX_SECONDS} s")
-    transcribed = itertools.count(1)
-    languages: dict[str, str] = {}
-    for name, file in [(str(model), "after.jsonl"), (base, "before.jsonl")]:
-        whisper = Whisper(name, export, None)
-        # Both models get the same languages, or a wrong guess by one would count as a difference.
-        languages = languages or whisper.languages(clips)
-        _score.write_transcripts(
-            whisper, clips, languages, folder / file, lambda: _report(next(transcribed) / (2 * len(clips)))
-        )
 
 
 class Checkpoints(TrainerCallback):

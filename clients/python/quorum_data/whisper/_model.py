@@ -12,7 +12,6 @@ from transformers.models.whisper.tokenization_whisper import TO_LANGUAGE_CODE
 
 from ._export import Export
 
-LANGUAGE_HELP = "the code of the Whisper language to use for all clips, such as es (default: each clip's own)"
 CLIPS_TO_DETECT_FROM = 8
 
 
@@ -105,11 +104,6 @@ class Whisper:
         spoken = f" {text.replace('[silence]', '').strip()}".rstrip()
         words = tokenizer.encode(spoken, add_special_tokens=False, split_special_tokens=True, verbose=False)
         return [*tokenizer.convert_tokens_to_ids([*task, "<|notimestamps|>"]), *words, tokenizer.eos_token_id]
-
-    def transcribe(self, clip: dict[str, Any], language: str) -> str:
-        options = {"language": language, "task": "transcribe"} if self.is_multilingual else {}
-        tokens = self.model.generate(self._input(clip), **options)[0]
-        return str(self.processor.decode(tokens, skip_special_tokens=True)).strip()
 
     def _input(self, clip: dict[str, Any]) -> Any:
         return clip["input_features"][None].to(self.model.device, torch.float32)

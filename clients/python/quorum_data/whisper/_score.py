@@ -1,4 +1,5 @@
-"""Transcribes the test split of an export with each model, and compares the transcripts with `quorum evaluate`.
+"""Transcribes the test split of an export with each model, as `quorum predict` does for captions, and compares the
+transcripts with `quorum evaluate`.
 
 Other options, such as --html=FILE, are passed on to that command.
 """
@@ -8,15 +9,10 @@ import json
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-import torch
-from transformers import logging
-
-from ._export import Export
-from ._model import LANGUAGE_HELP, Whisper
+from ._export import LANGUAGE_HELP, Export
+from ._transcripts import QUORUM, Clips
 
 
 def main(arguments: list[str]) -> None:
@@ -25,37 +21,29 @@ def main(arguments: list[str]) -> None:
     parser.add_argument("models", nargs="+", help="models on the Hugging Face Hub, or folders; the baseline first")
     parser.add_argument("--language", help=LANGUAGE_HELP)
     parser.add_argument("--on", help="the split to score (default: test, or else validation)")
+    parser.add_argument("--baseline-prompt", help="the first model's prompt, such as your names and terms")
     options, others = parser.parse_known_args(arguments)
-    logging.set_verbosity_error()
     export = Export(options.export)
     held_out = [name for name in ("test", "validation") if name in export.splits]
     split = options.on or next(iter(held_out), "test")
-    if split not in export.splits or not (clips := export.clips(split)):
-        sys.exit(f"error: {export.folder} has no {split} clips to score; label at least three recordings")
-    command = [sys.executable, "-m", "quorum_data", "evaluate", options.export, f"--on={split}", "--missing=skip"]
+    command = [*QUORUM, "evaluate", options.export, f"--on={split}", "--missing=skip"]
     with tempfile.TemporaryDirectory() as folder:
+        if split not in export.splits or not (clips := Clips(export, split, options.language, Path(folder))).files:
+            sys.exit(f"error: {export.folder} has no {split} clips to score; label at least three recordings")
         for number, name in enumerate(options.models):
-            _warn_if_trained_on(clips, name)
-            path = Path(folder, f"{number}.jsonl")
-            whisper = Whisper(name, export, options.language)
-            write_transcripts(whisper, clips, whisper.languages(clips), path)
+            _warn_if_trained_on(set(clips.files), name)
+            scratch = Path(folder, str(number))
+            scratch.mkdir()
+            transcripts = clips.transcribe(name, None if number else options.baseline_prompt, scratch)
+            path = scratch.with_suffix(".jsonl")
+            rows = [{"id": key, "prediction": text} for key, text in transcripts.items()]
+            path.write_text("".join(json.dumps(row) + "\n" for row in rows))
             command += [str(path), f"--name={name}"]
         sys.stdout.flush()
         sys.exit(subprocess.run([*command, *others], check=False).returncode)
 
 
-def _warn_if_trained_on(clips: Any, name: str) -> None:
+def _warn_if_trained_on(clips: set[str], name: str) -> None:
     steps = (json.loads(line) for log in Path(name).glob("steps-*.jsonl") for line in log.read_bytes().splitlines())
-    if seen := set(clips["id"]).intersection(key for step in steps for key in step["ids"]):
+    if seen := clips.intersection(key for step in steps for key in step["ids"]):
         print(f"warning: {name} was trained on {len(seen)} of these clips, so its score is too good", file=sys.stderr)
-
-
-def write_transcripts(
-    whisper: Whisper, clips: Any, languages: dict[str, str], path: Path, on_clip: Callable[[], None] = lambda: None
-) -> None:
-    whisper.model.to("cuda" if torch.cuda.is_available() else "cpu")
-    with path.open("w") as file:
-        for clip in clips:
-            text = whisper.transcribe(clip, languages[clip["id"]])
-            print(json.dumps({"id": clip["id"], "prediction": text}), file=file)
-            on_clip()

@@ -13,8 +13,8 @@ from torch.nn.utils.rnn import pad_sequence
 from transformers import TrainerCallback
 
 from ..training import Batch, ExportTrainer, Row, argument_parser
-from ._export import MAX_SECONDS, Export
-from ._model import LANGUAGE_HELP, Whisper
+from ._export import LANGUAGE_HELP, MAX_SECONDS, Export
+from ._model import Whisper
 
 #: The label that the loss leaves out.
 IGNORED = -100
