@@ -51,18 +51,39 @@ def test_only_a_clear_gain_is_called_one(open_state):
     for state, headline, rate, next_step in [
         ("result", "Your model makes 53% fewer", "7 in 100 words wrong, down from 15", "Use it for suggestions"),
         ("few-recordings", "On these recordings", "down from 15", "Use it for suggestions"),
-        ("no-gain", "no clear difference", "14 in 100 words wrong, with no clear change", "Correct more recordings"),
-        ("worse", "more mistakes", "up from 15", "Correct more recordings"),
+        ("no-gain", "no clear difference", "14 in 100 words wrong, against 15", "Correct more recordings"),
+        ("leaning-better", "not certain yet", "down from 15", "Correct more recordings"),
+        ("worse", "more mistakes", "up from 15", "Check your transcripts"),
     ]:
         page = open_state(state)
         expect(page.locator("#headline")).to_contain_text(headline)
         expect(page.locator("#training")).to_contain_text(rate)
         expect(page.locator("main .primary:visible")).to_have_text(next_step)
+        expect(page.locator("#training")).to_contain_text("were not tested, and may get worse")
     page.get_by_role("button", name="What got worse").press("Enter")
     expect(page.get_by_role("dialog")).to_contain_text("<b>for</b> 14")
     with page.expect_response("**/tasks/1/audio") as audio:
         page.keyboard.press("Enter")
     assert audio.value.ok
+
+
+def test_runaway_clip_is_named_apart_from_the_verdict(open_state):
+    page = open_state("runaway")
+    expect(page.locator("#headline")).to_contain_text("far more mistakes")
+    step = page.locator("#training")
+    expect(step).to_contain_text("38 in 100 words wrong, up from 15")
+    expect(step.get_by_role("note")).to_contain_text("Your model got stuck on 1 clip")
+    expect(step.get_by_role("note")).to_contain_text("On the other clips, your model gets 7 in 100 words wrong")
+    expect(step.locator(".heard")).to_contain_text("four-four")
+    expect(step).to_contain_text("Keep the original Whisper")
+    assert "no clear" not in page.locator("main").inner_text()
+    assert not faults_of(page)
+    page.get_by_role("button", name="Where it got stuck").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Fold it four times.")
+
+
+def test_download_points_to_its_readme(open_state):
+    expect(open_state("result").get_by_text("README.md in the download").first).to_be_visible()
 
 
 def test_captions_hide_neither_a_training_nor_its_result(open_state):

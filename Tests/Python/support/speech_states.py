@@ -12,7 +12,8 @@ PLAN = {
 OPENING = "Today we bake a simple loaf, and as on every other morning we"
 RESULT = {
     "outcome": "better", "only_these_recordings": False, "clips": 40, "leaked_clips": 0, "words": 1800,
-    "errors_before": 270, "errors_after": 126, "fixed_words": 168, "spoiled_words": 24,
+    "errors_before": 270, "errors_after": 126, "fixed_words": 168, "spoiled_words": 24, "base_had_glossary": True,
+    "runaways_before": 0, "runaways_after": 0, "runaways": [],
     "terms": [
         {"term": "sourdough", "count": 14, "before": 3, "after": 14, "heard_as": "sour though"},
         {"term": "levain", "count": 11, "before": 5, "after": 10, "heard_as": "the van"},
@@ -22,6 +23,11 @@ RESULT = {
          "after": f"{OPENING} feed the levain first."}],
     "worsened": [{"task": 1, "truth": "Bake it for 40 minutes.", "before": "Bake it for 40 minutes.",
                   "after": "Bake it <b>for</b> 14 minutes."}]}
+RUNAWAY = RESULT | {
+    "outcome": "unclear", "leaning": "worse", "errors_after": 690, "runaways_after": 1,
+    "runaways": [{"task": 1, "truth": "Fold it four times.", "before": "Fold it four times.",
+                  "after": "Fold it " + "four-" * 200, "model": "trained"}],
+    "without_runaways": {"outcome": "better", "clips": 39, "words": 1796, "errors_before": 270, "errors_after": 126}}
 LEAK = {
     "verdict": "fail", "fail_on": "leakage", "checks": [{"id": "leakage.audio", "summary": "", "verdict": "fail"}],
     "failures": [{"check": "leakage.audio", "examples": [], "summary": ""}]}
@@ -90,6 +96,8 @@ STATES = {
     "no-gain": training("done", RESULT | {"outcome": "unclear", "errors_after": 252, "fixed_words": 42}),
     "few-recordings": training("done", RESULT | {"only_these_recordings": True, "terms": [], "leaked_clips": 2}),
     "worse": training("done", RESULT | {"outcome": "worse", "errors_after": 400, "spoiled_words": 298}),
+    "runaway": training("done", RUNAWAY),
+    "leaning-better": training("done", RESULT | {"outcome": "unclear", "leaning": "better"}),
     "captions": training("done", RESULT) | {"captions": {"captions": CAPTIONS}},
     "captions-to-check": training("done", RESULT) | {"captions": {"captions": CHECKED}},
     "captions-without-speech": training("done", RESULT) | {"captions": {"captions": CHECKED[2:3]}},

@@ -9,11 +9,13 @@ import { table } from "../ui/table.js";
 /**
  * @typedef {{id: string, text?: string, truth: string, baseline?: string, prediction: string}} Example
  * @typedef {{subset: string, rows: number, metric: string, model: string, value: number, interval?: number[],
- *   difference?: number, difference_interval?: number[], outcome?: "better" | "worse" | "unclear"}} Score
+ *   difference?: number, difference_interval?: number[], outcome?: "better" | "worse" | "unclear",
+ *   leaning?: "better" | "worse"}} Score
  * @typedef {{column: string, slice: string, rows: number, model: string, value: number, baseline?: number,
  *   worse?: boolean, examples: Example[]}} Slice
  * @typedef {{metric?: string, scores: Score[], slices: Slice[], warnings: string[],
- *   models: {name: string, examples: Example[]}[], leakage: {verdict: string}[]}} Evaluation
+ *   models: {name: string, examples: Example[], runaways: Example[], runaway_rows: number}[],
+ *   leakage: {verdict: string}[]}} Evaluation
  */
 
 const TONES = { better: "pass", worse: "fail", unclear: "skipped" };
@@ -47,9 +49,9 @@ export function conclusion(result) {
   const { scores, models } = result;
   const subset = scores.some((score) => score.subset === "not_leaked") ? "not_leaked" : "all";
   const decisive = scores.filter((score) => score.subset === subset && score.metric === decisiveMetric(result));
-  const sentences = decisive.slice(models.length > 1 ? 1 : 0).map(({ model, outcome, metric, value }) =>
+  const sentences = decisive.slice(models.length > 1 ? 1 : 0).map(({ model, outcome, leaning, metric, value }) =>
     outcome
-      ? t(`evaluation.is.${outcome}`, { model, baseline: models[0].name })
+      ? t(leaning ? `evaluation.leaning.${leaning}` : `evaluation.is.${outcome}`, { model, baseline: models[0].name })
       : t("evaluation.single", { model, metric: t(`evaluation.metric.${metric}`), value: figure(metric, value) }),
   );
   return [sentences.join(" "), ...(subset === "all" ? [] : [" ", element("span", { class: "muted" }, t("evaluation.leaks-aside"))])];
@@ -64,12 +66,18 @@ export function resultSections(result) {
   const cautions = [...warnings, ...(isUnchecked ? [t("evaluation.unchecked")] : [])];
   const worse = result.slices.filter((slice) => slice.worse);
   if (worse.length > 0) cautions.push(t("evaluation.worse-in", { slice: sliceName(worse[0]), model: worse[0].model }));
+  const stuck = models.filter(({ runaway_rows: count }) => count > 0);
+  cautions.push(...stuck.map(({ name: model, runaway_rows: count }) => t("evaluation.runaway-count", { model, count })));
   const errors = models.slice(isCompared ? 1 : 0).filter(({ examples }) => examples.length > 0);
   return [
     ...cautions.map((text) => element("p", { class: "notice warn" }, text)),
     remark(t("evaluation.intervals")),
     ...subsets.map((subset) => scoreSection(scores.filter((score) => score.subset === subset), isCompared)),
     ...(result.slices.length > 0 ? [sliceSection(result)] : []),
+    ...stuck.map(({ name: model, runaways }) => {
+      const title = t("evaluation.runaways", { model });
+      return section(title, exampleTable(title, runaways, model, result));
+    }),
     ...errors.map(({ name: model, examples }) => {
       const title = t(isCompared ? "evaluation.new-errors" : "evaluation.errors", { model });
       return section(title, exampleTable(title, examples, model, result));
@@ -156,7 +164,7 @@ function sliceName({ column, slice }) {
  */
 function exampleTable(title, examples, model, { models }) {
   const headers = [t("evaluation.heading.example"), t("evaluation.heading.truth"), model];
-  if (models.length > 1) headers.push(models[0].name);
+  if (model !== models[0].name) headers.push(models[0].name);
   const rows = examples.map(({ id, text, truth, prediction, baseline }) =>
     [text ?? id, truth, prediction, baseline].slice(0, headers.length).map((cell) => said(cell || "–")),
   );

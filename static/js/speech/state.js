@@ -9,9 +9,12 @@ import { isActive } from "../versions/verdict.js";
  * @typedef {{source: number, filename: string, stated: string, detected: string}} Mismatch
  * @typedef {{state: string, stage: string | null, progress: number, failure: string | null, gate: any, version: string,
  *   created_at: string, kind: "caption" | "train", place: number | null, waits_for_worker: boolean}} Job
- * @typedef {{outcome: "better" | "worse" | "unclear", only_these_recordings: boolean, leaked_clips: number,
- *   words: number, errors_before: number, errors_after: number, fixed_words: number, spoiled_words: number,
- *   terms: Term[], improved: Example[], worsened: Example[]}} Result
+ * @typedef {{outcome: "better" | "worse" | "unclear", words: number, errors_before: number,
+ *   errors_after: number}} ErrorCounts
+ * @typedef {ErrorCounts & {leaning?: "better" | "worse", only_these_recordings: boolean, base_had_glossary: boolean,
+ *   leaked_clips: number, fixed_words: number, spoiled_words: number, terms: Term[], improved: Example[],
+ *   worsened: Example[], runaways_before: number, runaways_after: number, without_runaways?: ErrorCounts,
+ *   runaways: (Example & {model: "base" | "trained" | "both"})[]}} Result
  * @typedef {{id: number, job: Job, base_model: string, train_seconds: number, test_seconds: number,
  *   estimated_seconds: number, remaining_seconds: number | null, waiting_seconds: number | null, model: string | null,
  *   megabytes: number | null, removed: "deleted" | "erased" | null, long_clips: number,

@@ -6,6 +6,7 @@ import { t } from "../i18n/messages.js";
 import { icon } from "../player/icons.js";
 import { markAgainst } from "../review/differences.js";
 import { closeButton, openDialog } from "../ui/dialog.js";
+import { noticeBox } from "../ui/notice.js";
 import { busyButton } from "../ui/row-action.js";
 import { said } from "../ui/said.js";
 import { table } from "../ui/table.js";
@@ -20,8 +21,9 @@ import { muted, paragraph, roughTime } from "./parts.js";
 let playing = null;
 
 /** @type {(result: Result, testSeconds: number) => string[]} */
-export function resultHeadline({ outcome, only_these_recordings: isNarrow, ...counts }, testSeconds) {
+export function resultHeadline({ outcome, leaning, only_these_recordings: isNarrow, ...counts }, testSeconds) {
   const time = roughTime(testSeconds);
+  if (leaning) return [t(`speech.result.leaning-${leaning}`), t("speech.result.few-clips", { time })];
   if (outcome === "unclear") return [t("speech.result.unclear"), t("speech.result.luck", { time })];
   const fewer = counts.errors_before - counts.errors_after;
   // Rounded down, so that 100% means that no mistake is left.
@@ -32,17 +34,26 @@ export function resultHeadline({ outcome, only_these_recordings: isNarrow, ...co
 
 /** @param {Result} result */
 export function errorSentence(result) {
-  return t(`speech.errors.${result.outcome}`, errorRates(result));
+  return t(`speech.errors.${result.leaning ?? result.outcome}`, errorRates(result));
+}
+
+/**
+ * Whether the test speaks against the trained model: it is worse, may well be, or gets stuck where its base did not.
+ *
+ * @param {Result} result
+ */
+export function hasSetback({ outcome, leaning, runaways_before: before, runaways_after: after }) {
+  return (leaning ?? outcome) === "worse" || (outcome !== "better" && after > before);
 }
 
 /** @type {(api: API, result: Result) => HTMLElement} */
 export function testResult(api, result) {
-  const isWorse = result.outcome === "worse";
-  const [example] = isWorse ? result.worsened : result.improved;
+  const example = typicalExample(result);
   const errors = tightStack(
     element("h3", {}, errorSentence(result)),
     bars(errorRates(result)),
-    example && heard(api, exampleExcerpt(example, isWorse), ["before", "after"]),
+    runawayNotice(api, result),
+    example && heard(api, example, ["before", "after"]),
     paragraph(
       t("speech.fixed", { count: result.fixed_words }), " ", t("speech.spoiled", { count: result.spoiled_words })),
     flexRow(
@@ -50,14 +61,40 @@ export function testResult(api, result) {
       examplesButton(api, t("speech.worsened"), result.worsened),
     ),
     result.leaked_clips > 0 && muted(t("speech.leaked", { count: result.leaked_clips })),
+    muted(result.base_had_glossary && [t("speech.with-glossary"), " "], t("speech.other-voices")),
   );
   return element("div", { class: "test-result" }, errors, termResults(result.terms));
 }
 
 /**
- * Wrong words in 100, with a decimal where whole numbers would distort the change.
+ * An excerpt that changed in the direction of the bars. A runaway is taken if it accounts for most of that change.
  *
  * @param {Result} result
+ */
+function typicalExample(result) {
+  const change = result.errors_after - result.errors_before;
+  const isWorse = change > 0;
+  const others = result.without_runaways;
+  const isDueToRunaways = !others || (others.errors_after - others.errors_before) / change < 0.5;
+  const runaway = result.runaways.find(({ model }) => model === (isWorse ? "trained" : "base"));
+  const example = (isDueToRunaways && runaway) || (isWorse ? result.worsened : result.improved).at(0);
+  return example && exampleExcerpt(example, isWorse);
+}
+
+/** @type {(api: API, result: Result) => HTMLElement | false} */
+function runawayNotice(api, { runaways, runaways_before: before, runaways_after: after, without_runaways: others }) {
+  if (before + after === 0) return false;
+  return noticeBox("warn", "note", [
+    after > 0 && paragraph(t("speech.runaway.trained", { count: after })),
+    before > 0 && paragraph(t("speech.runaway.base", { count: before })),
+    others && paragraph(t(`speech.runaway.others.${others.outcome}`, errorRates(others))),
+  ], examplesButton(api, t("speech.runaway.show"), runaways));
+}
+
+/**
+ * Wrong words in 100, with a decimal where whole numbers would distort the change.
+ *
+ * @param {import("./state.js").ErrorCounts} counts
  */
 function errorRates({ words, errors_before: errorsBefore, errors_after: errorsAfter }) {
   const rates = [errorsBefore, errorsAfter].map((errors) => (100 * errors) / Math.max(1, words));

@@ -11,7 +11,7 @@ import { gateFindings, isActive } from "../versions/verdict.js";
 import { modelDownload, modelList } from "./model-list.js";
 import { briefLine, installAdvice, modelName, muted, pageButton, paragraph, roughTime, waitingTime } from "./parts.js";
 import { ADVISED_SECONDS } from "./state.js";
-import { errorSentence, resultHeadline, testResult } from "./test-result.js";
+import { errorSentence, hasSetback, resultHeadline, testResult } from "./test-result.js";
 import { useForSuggestions } from "./whisper-choice.js";
 
 /** @typedef {import("./state.js").State} State */
@@ -69,6 +69,7 @@ export class TrainingStep {
     renderIfChanged(this.#models, stored, () => stored.length > 0 && folded(
       t("speech.models"),
       modelList(this.#page, stored, () => this.#open(null), ({ id }) => this.#openButton("speech.see-test", id)),
+      muted(t("speech.download-hint")),
     ));
   }
 
@@ -110,23 +111,27 @@ export class TrainingStep {
     const whole = () => [testResult(this.#page.api, result), longClipsNote(training)];
     renderIfChanged(this.#summary, [training, isLeading], isLeading ? whole : brief);
     renderIfChanged(this.#buttons, [training, isLeading, state.model?.name, state.tasks.open > 0], () =>
-      isLeading && this.#resultButtons(state, training));
+      isLeading && this.#resultButtons(state, training, result));
   }
 
-  /** @type {(state: State, training: Training) => unknown[]} */
-  #resultButtons({ model, tasks }, training) {
+  /** @type {(state: State, training: Training, result: Result) => unknown[]} */
+  #resultButtons({ model, tasks }, training, result) {
     const { project } = this.#page;
     const isUnused = model?.name !== training.model;
     const use = () => useForSuggestions(this.#page, training.model ?? "").finally(() => this.#refresh());
     const again = this.#openButton("speech.again", "new", "");
-    if (training.result?.outcome === "better") {
+    if (result.outcome === "better") {
       const useIt = isUnused && busyButton("button primary", t("speech.use"), use);
-      return [useIt, modelDownload(this.#page, training), again];
+      return [useIt, modelDownload(this.#page, training), again, muted(t("speech.download-hint"))];
+    }
+    const useAnyway = isUnused && busyButton("button quiet", t("speech.use-anyway"), use);
+    if (hasSetback(result)) {
+      const check = pageButton(project, "tasks", t("speech.check-transcripts"), "primary");
+      return [check, useAnyway, again, muted(t("speech.setback-advice"))];
     }
     const more = tasks.open > 0
       ? pageButton(project, "annotate", t("speech.correct-more"), "primary")
       : pageButton(project, "sources", t("speech.add-recordings"), "primary");
-    const useAnyway = isUnused && busyButton("button quiet", t("speech.use-anyway"), use);
     return [more, useAnyway, again, muted(t("speech.more-helps"))];
   }
 
