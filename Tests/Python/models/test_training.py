@@ -22,7 +22,16 @@ from support.lifecycle import refusal
 from support.models import ProjectModel
 from support.recordings import SOUNDS, recording
 from support.server import wait_for
-from support.training import SENTENCES, TINY, TRAINING_PATIENCE, Voice, save_toy_whisper, tiny_whisper
+from support.training import (
+    SENTENCES,
+    TINY,
+    TRAINING_PATIENCE,
+    Voice,
+    assert_nothing_is_left,
+    has_ended,
+    save_toy_whisper,
+    tiny_whisper,
+)
 
 ENDLESS = 1_000_000
 FRENCH = SOUNDS.with_name("fr_CA_f_June")
@@ -51,16 +60,6 @@ def trainer_after(steps: int, voice: Voice, job: int) -> psutil.Process:
     [trainer] = [child for child in psutil.Process(voice.service.server.process.pid).children()
                  if "quorum_data.whisper._job" in child.cmdline()]
     return trainer
-
-
-def has_ended(process: psutil.Process) -> bool:
-    with suppress(psutil.NoSuchProcess):
-        return process.status() == psutil.STATUS_ZOMBIE
-    return True
-
-
-def assert_nothing_is_left(voice: Voice) -> None:
-    wait_for(lambda: not voice.stored("tmp/") and not voice.stored("models/"), "the clean-up")
 
 
 def test_a_model_is_traced_backed_up_and_erased_with_its_data(tmp_path, toy):
@@ -92,7 +91,7 @@ def test_a_model_is_traced_backed_up_and_erased_with_its_data(tmp_path, toy):
         backup = service.back_up("second")
         archive = zipfile.ZipFile(io.BytesIO(voice.download(f"trainings/{job}/model")[1]))
         files = {Path(name).name: archive.read(name) for name in archive.namelist()}
-        assert {Path(name).suffix for name in files} == {".json", ".txt", ".safetensors"}
+        assert {Path(name).suffix for name in files} == {".json", ".md", ".txt", ".safetensors"}
         assert json.loads(files["quorum.json"])["version"] == "v1"
 
         voice.erase("007.wav")
@@ -261,4 +260,4 @@ def test_twenty_minutes_of_one_voice_make_whisper_tiny_clearly_better(tmp_path):
         result = voice.ended(voice.start(base_model=TINY, reason="Some share a phrase."), seconds=3600)["result"]
         assert result["outcome"] == "better" and result["errors_after"] < 0.8 * result["errors_before"], result
         assert result["fixed_words"] > result["spoiled_words"] and result["improved"]
-        assert result["worsened"] or not result["spoiled_words"]
+        assert result["worsened"] or result["runaways"] or not result["spoiled_words"]

@@ -2,8 +2,10 @@
 
 import json
 import urllib.request
+from contextlib import suppress
 from pathlib import Path
 
+import psutil
 import pytest
 
 from support.corpora import zipped
@@ -22,7 +24,7 @@ SENTENCES = {
     "vm-nobodyavail": "Nobody is available to take your call at the moment.",
     "conf-leaderhasleft": "The leader has left the conference.",
 }
-# A training loads PyTorch twice, and gives way to the other tests.
+# A training loads PyTorch three times, and gives way to the other tests.
 TRAINING_PATIENCE = 5 * PATIENCE_SECONDS
 
 
@@ -102,3 +104,13 @@ class Voice:
 
     def stored(self, prefix: str) -> set[str]:
         return {name for name in self.service.files() if name.startswith(prefix)}
+
+
+def has_ended(process: psutil.Process) -> bool:
+    with suppress(psutil.NoSuchProcess):
+        return process.status() == psutil.STATUS_ZOMBIE
+    return True
+
+
+def assert_nothing_is_left(voice: Voice) -> None:
+    wait_for(lambda: not voice.stored("tmp/") and not voice.stored("models/"), "the clean-up")
