@@ -139,7 +139,7 @@ def test_long_text_in_an_unfamiliar_language_stays(scripted):
 
 def test_prompt_is_dropped_after_an_echo_or_a_loop(scripted):
     assert scripted(said(SENTENCE + " Grafana."), said(SENTENCE), said(SENTENCE), prompt=GLOSSARY)[0] == SENTENCE
-    assert scripted(said(" SQL,", " SQL," * 9), [], said(SENTENCE), prompt=GLOSSARY)[0] == SENTENCE
+    assert scripted(said(" SQL,", " SQL," * 9), said(SENTENCE), prompt=GLOSSARY)[0] == SENTENCE
     assert scripted(said(" Ask Nguyen."), said(" Ask win."), prompt=GLOSSARY)[0] == " Ask Nguyen."
 
 

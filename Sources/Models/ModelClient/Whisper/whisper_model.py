@@ -184,6 +184,9 @@ class Whisper:
         if doubts.skips(first.text, self._text(greedy.tokens)):
             fuller = self._segment(window, prompt, greedy)
             first = first if fuller.is_repetitive or fuller.is_improbable else fuller
+        if prompt and first.is_repetitive:
+            # The caller drops the prompt, which is the likeliest cause.
+            return first
         # A script with many tokens to a word fills a long window at any temperature.
         is_full = len(first.attempt.tokens) == MAX_TOKENS
         if not first.is_repetitive and (is_full or not (first.runaway or first.is_improbable)):
@@ -197,6 +200,9 @@ class Whisper:
         """Removes the copies of a phrase that were not spoken, and keeps the time of the runaway."""
         unheard = {position for loop in segment.loops for copy in loop.unheard for position in copy}
         tokens = [token for position, token in enumerate(segment.attempt.tokens) if position not in unheard]
+        # The tokens may have run out within a character.
+        while self._text(tokens).endswith("\ufffd"):
+            tokens.pop()
         cut = self._segment(window, None, replace(segment.attempt, tokens=tokens))
         # A model is very sure of the words that it repeats, which would give the worst draft the best score.
         return replace(cut, words=[replace(word, probability=0) for word in cut.words], runaway=segment.runaway)
