@@ -23,6 +23,7 @@ from support.timed_talks import cues_of
 
 FIRST, SECOND, THIRD = SENTENCES.values()
 SECONDS = {text: soundfile.info(SOUNDS / f"{name}.wav").duration - 0.3 for name, text in SENTENCES.items()}
+WHOLE = {"min": 10, "max": 30, "pause": 0.5}
 LOOP = "and then we fold the dough"
 # Takes the place of the Python that runs Whisper. It gives the replies in turn, and keeps the audio that it gets.
 SCRIPTED_WHISPER = """
@@ -56,6 +57,11 @@ def reply_of(*sentences: list[dict]) -> dict:
     return {"text": " ".join(word["word"] for word in words), "words": words}
 
 
+def cues_in(path: Path) -> list[tuple[float, str]]:
+    """The start of each cue, and its text on one line."""
+    return [(start, " ".join(text.split())) for start, _, text in cues_of(path)] if path.read_text().strip() else []
+
+
 def captioned(folder: Path, audio: bytes, reply: dict, *options: str) -> tuple[dict, str]:
     """The summary and the text of the captions, from a server that always gives this reply."""
     (folder / "talk.wav").write_bytes(audio)
@@ -63,7 +69,7 @@ def captioned(folder: Path, audio: bytes, reply: dict, *options: str) -> tuple[d
         predict = Predict(server, folder)
         predict.out = folder / "talk.srt"
         summary = predict(folder / "talk.wav", "--overwrite", *options)
-    return summary, " ".join(" ".join(text for *_, text in cues_of(predict.out)).split())
+    return summary, " ".join(text for _, text in cues_in(predict.out))
 
 
 def captioned_by_whisper(folder: Path, audio: bytes, replies: list[dict], *options: str) -> tuple[dict, list, list]:
@@ -83,7 +89,7 @@ def captioned_by_whisper(folder: Path, audio: bytes, replies: list[dict], *optio
     assert done.returncode == 0, done.stdout + done.stderr
     requests = (folder / "requests.txt").read_text().split()
     sent = [soundfile.read(io.BytesIO(base64.b64decode(wav)))[0] for wav in requests]
-    return json.loads(done.stdout), cues_of(folder / "talk.srt"), sent
+    return json.loads(done.stdout), cues_in(folder / "talk.srt"), sent
 
 
 def kinds(summary: dict) -> list[str]:
@@ -184,20 +190,21 @@ def test_missed_sentence_is_listed_and_not_sent_to_a_server_again(tmp_path):
     [place] = summary["places"]
     assert (place["kind"], summary["usage"]["requests"]) == ("missing_words", 1)
     assert (place["start"], place["end"]) == pytest.approx((starts[1], starts[1] + SECONDS[SECOND]), abs=0.4)
-    assert [text for start, _, text in cues_of(tmp_path / "talk.srt") if start < starts[1] - 0.5] == [FIRST]
+    assert [text for start, text in cues_in(tmp_path / "talk.srt") if start < starts[1] - 0.5] == [FIRST]
 
 
 def test_built_in_whisper_hears_a_missed_sentence_again(tmp_path):
     audio, starts = quiet_guest()
-    replies = [without_the_guest(starts), reply_of(spread(SECOND, 0.15))]
+    replies = [without_the_guest(starts), reply_of(spread(SECOND, 0.9))]
     summary, cues, [_, again] = captioned_by_whisper(tmp_path, audio, replies)
-    assert (" ".join(" ".join(text for *_, text in cues).split()), summary["places"]) == (TEXT, [])
+    assert (" ".join(text for _, text in cues), summary["places"]) == (TEXT, [])
     assert [start for start, *_ in cues] == pytest.approx(starts, abs=0.3)
-    assert len(again) / 16000 == pytest.approx(SECONDS[SECOND], abs=0.7) and numpy.abs(again).max() > 0.4
+    assert SECONDS[SECOND] < len(again) / 16000 < starts[2] - starts[0] - SECONDS[FIRST] + 0.2
+    assert numpy.abs(again).max() > 0.4
 
 
 @pytest.mark.parametrize("second", [
-    spread(SECOND, 0.15, probability=0.1), spread(" ".join([LOOP] * 9), 0.15, 1.5), [],
+    spread(SECOND, 0.9, probability=0.1), spread(" ".join([LOOP] * 9), 0.9, 1.5), [],
 ], ids=["a guess", "a loop", "nothing"])
 def test_implausible_second_attempt_is_left_out(tmp_path, second):
     audio, starts = quiet_guest()
@@ -262,7 +269,7 @@ def test_implausible_suggestion_has_the_score_zero(tmp_path, database):
     looping = reply_of(spread(" ".join([LOOP] * 20), start, SECONDS[FIRST], probability=0.99))
     with (running_site(tmp_path / "data", database, {"QUORUM_PRIVATE_MODELS": "1"}) as site,
           ModelServer(lambda _: looping) as server):
-        connected, imported = (prefilled_project(site, name) for name in ("Connected", "Imported"))
+        connected, imported = (prefilled_project(site, name, chunking=WHOLE) for name in ("Connected", "Imported"))
         for project in (connected, imported):
             site.upload(project, "talk.wav", audio)
         model = ProjectModel(site.lead, connected)
@@ -282,12 +289,12 @@ def test_implausible_suggestion_has_the_score_zero(tmp_path, database):
 def test_project_transcribes_a_song_on_request(tmp_path, database):
     with (running_site(tmp_path / "data", database, {"QUORUM_PRIVATE_MODELS": "1"}) as site,
           ModelServer(lambda _: {"text": "La."}) as server):
-        project = prefilled_project(site, "Songs")
+        project = prefilled_project(site, "Songs", chunking=WHOLE)
         site.upload(project, "song.wav", paused_speech(music=8)[0])
         model = ProjectModel(site.lead, project)
-        assert not model.connect(server.url, automatic=False)["all_chunks"]
+        assert not model.connect(server.url, automatic=False)["model"]["all_chunks"]
         assert model.run()["silent"] == 1
         model.connect(server.url, automatic=False, all_chunks=True)
-        assert model.connect(server.url, automatic=False, prompt="A song.")["all_chunks"]
+        assert model.connect(server.url, automatic=False, prompt="A song.")["model"]["all_chunks"]
         assert model.run()["silent"] == 0
         assert [task["suggestion"] for task in desk(site, project)] == ["La."]

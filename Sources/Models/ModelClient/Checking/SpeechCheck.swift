@@ -17,9 +17,13 @@ struct SpeechCheck {
     /// The letters beyond that pace that are put down to wrong word times, and to speech that the chunker missed.
     private static let toleratedLetters = 60.0
     /// Less speech than this may be a laugh or a hesitation, which models leave out.
-    private static let minMissedSeconds = 1.5
+    private static let minMissedSeconds = 1.0
+    /// The sounds beside a voice that its words need not account for.
+    private static let toleratedSoundSeconds = 1.5
     /// A word that is further than this from all speech was not misplaced, but invented or sung.
     private static let maxSecondsFromSpeech = 1.0
+    /// How far the speech of a word can reach beyond the time that a model gives it.
+    private static let maxWordEdgeSeconds = 0.4
     /// A model may give the words that it invents no time at all.
     private static let minPlaceSeconds = 1.0
 
@@ -53,7 +57,7 @@ struct SpeechCheck {
             + missedStretches(in: kept).map { place(.missingWords, around: $0) }
         // A loop explains whatever else is wrong at its time.
         let unexplained = others.filter { other in
-            !places.contains { $0.start <= other.start && other.end <= $0.end }
+            !places.contains { max($0.start - other.start, other.end - $0.end) <= Self.maxWordEdgeSeconds }
         }
         return (kept, (places + unexplained).joined())
     }
@@ -72,14 +76,20 @@ struct SpeechCheck {
             append(until: time.upperBound, accountingFor: words.reduce(0) { $0 + $1.longestSeconds })
         }
         append(until: activity.bounds.upperBound, accountingFor: 0)
-        return Self.runs(of: stretches, exceeding: Self.minMissedSeconds).compactMap(speech.extent)
+        return Self.runs(of: stretches, exceeding: Self.minMissedSeconds).map(trimmed)
+    }
+
+    /// Narrows a time to its speech, without the edges of the neighbouring words, whose times are inexact.
+    private func trimmed(_ time: ClosedRange<Double>) -> ClosedRange<Double> {
+        let parts = speech.parts(in: time).filter { $0.seconds > Self.maxWordEdgeSeconds || speech.contains($0) }
+        return parts.extent(in: time) ?? time
     }
 
     /// Returns whether a transcript could be that of a voice which the chunker took for other sounds.
     ///
     /// Such a voice gives words throughout the sounds. For music and noise, a model invents a short phrase or a loop.
     func fillsSounds(_ transcript: Transcript) -> Bool {
-        sounds.seconds - transcript.words.reduce(0) { $0 + $1.longestSeconds } <= Self.minMissedSeconds
+        sounds.seconds - transcript.words.reduce(0) { $0 + $1.longestSeconds } <= Self.toleratedSoundSeconds
             && Repetition.all(in: transcript.scalars).isEmpty
     }
 

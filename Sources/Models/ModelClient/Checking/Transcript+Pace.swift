@@ -43,14 +43,14 @@ extension Transcript {
         }
     }
 
-    /// Shortens the words that a model has stretched over speech that it did not transcribe.
+    /// Shortens the words that a model has stretched across a pause, over speech that it did not transcribe.
     ///
     /// The first word of a sentence keeps the end of its time, and any other word keeps the start.
     func shorteningStretchedWords(on speech: [Range<Double>]) -> Transcript {
         var shortened = words
         for (index, word) in words.enumerated() {
             guard let parts = word.extent.map(speech.parts), let first = parts.first, let last = parts.last,
-                parts.seconds > word.longestSeconds + Self.toleratedStretch
+                parts.count > 1, parts.seconds > word.longestSeconds + Self.toleratedStretch
             else { continue }
             let startsSentence = !word.endsSentence && (index == 0 || words[index - 1].endsSentence)
             let extent =

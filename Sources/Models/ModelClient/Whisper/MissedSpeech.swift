@@ -7,8 +7,10 @@ import TextAlignment
 ///
 /// Whisper skips a quiet speaker beside a loud one, but transcribes the same speech when it hears nothing else.
 struct MissedSpeech {
-    /// The seconds around a stretch that are sent with it, because the chunker can miss the soft edges of words.
-    private static let margin = 0.15
+    /// The most of a pause that is sent with the stretch beside it, because the chunker misses parts of faint speech.
+    private static let maxMargin = 1.0
+    /// The end of a pause that is left out, so that a loud neighbour does not limit the amplification.
+    private static let clearance = 0.1
     /// Each stretch is amplified to this share of full scale.
     private static let peak: Float = 0.5
     /// The geometric mean of the words' probabilities below which a second attempt counts as a guess.
@@ -26,12 +28,22 @@ struct MissedSpeech {
         let waveform = try Waveform(decoding: [UInt8](wav))
         var filled = transcript
         for stretch in stretches {
-            let time = (stretch.lowerBound - Self.margin...stretch.upperBound + Self.margin).clamped(
-                to: activity.bounds)
+            let time = widened(stretch)
             guard let heard = try await plausibleWords(in: time, of: waveform) else { continue }
-            filled = filled.replacingWords(in: stretch, with: heard) ?? filled
+            filled = filled.replacingWords(in: time, with: heard) ?? filled
         }
         return filled
+    }
+
+    /// Extends a stretch into the pauses that adjoin it.
+    private func widened(_ stretch: ClosedRange<Double>) -> ClosedRange<Double> {
+        let pauses = activity.speech.gaps(in: activity.bounds)
+        func margin(_ pause: Range<Double>?) -> Double {
+            min(max((pause?.seconds ?? 0) - Self.clearance, 0), Self.maxMargin)
+        }
+        let before = margin(pauses.first { $0.upperBound == stretch.lowerBound })
+        let after = margin(pauses.first { $0.lowerBound == stretch.upperBound })
+        return stretch.lowerBound - before...stretch.upperBound + after
     }
 
     private func plausibleWords(in time: ClosedRange<Double>, of waveform: Waveform) async throws -> Transcript? {
