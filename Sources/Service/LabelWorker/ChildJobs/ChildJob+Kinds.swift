@@ -108,13 +108,15 @@ extension ChildJob where Output == Void {
 
     /// Transcribes the clips that a training has held out, or continues to.
     static func transcribeHeldOut(
-        of version: DatasetVersion, to output: String, model: String, prompt: String?, variables: [String: String]
+        of version: DatasetVersion, to output: String, model: String, prompt: String?, sendsAllChunks: Bool,
+        variables: [String: String]
     ) -> Self {
         let arguments = ["predict", "--training-test", "--model=\(model)", "--out=\(output)", "--progress", "--json"]
         var job = Self(arguments, on: version) { output in
             guard output.status != .exited(0) else { return }
             throw try JSONDecoder().decode(IncompletePrediction.self, from: output.whole()).failure
         }
+        if sendsAllChunks { job.arguments.append("--all-chunks") }
         if let prompt { job.arguments.append("--prompt=\(prompt)") }
         job.variables = variables
         job.isResumable = true
@@ -233,10 +235,7 @@ extension ChildJob where Output == CaptionSummary {
             decoder.keyDecodingStrategy = .convertFromSnakeCase
             let summary = try decoder.decode(CaptionSummary.self, from: output.whole())
             if output.status == .exited(0), summary.cues != nil { return summary }
-            guard let problem = summary.failures?.first ?? summary.stopped else {
-                throw CocoaError(.fileReadCorruptFile)
-            }
-            throw CommandFailure("incomplete", problem.message)
+            throw try decoder.decode(IncompletePrediction.self, from: output.whole()).failure
         }
         if let language = file.details.language { job.arguments.append("--language=\(language)") }
         if file.sendsAllChunks { job.arguments.append("--all-chunks") }
@@ -312,7 +311,6 @@ extension ChildJob {
 /// The part of what `quorum predict --json` prints that captions need.
 struct CaptionSummary: Decodable {
     struct Mismatch: Decodable { let detected: String }
-    struct Problem: Decodable { let message: String }
     struct Warning: Decodable { let message: Message }
 
     let cues: [CaptionFile.Entry]?
@@ -320,8 +318,6 @@ struct CaptionSummary: Decodable {
     let places: [PlaceToCheck]
     let warnings: [Warning]
     let languageMismatches: [Mismatch]?
-    let failures: [Problem]?
-    let stopped: Problem?
 }
 
 /// What `quorum predict --json` prints if it has not predicted everything.

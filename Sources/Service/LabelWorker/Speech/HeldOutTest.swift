@@ -35,6 +35,8 @@ struct HeldOutTest: Sendable {
         _ version: DatasetVersion, with model: LocalWhisper, glossary: [String], to output: String,
         onProgress: @escaping @Sendable (Double) -> Void
     ) async throws {
+        // A project of songs has its model transcribe the chunks in which no speech was detected.
+        let sendsAllChunks = try await versions.store.models.model(of: job.project)?.sendsAllChunks == true
         var environment = PythonInterpreters.environment
         environment["QUORUM_PYTHON"] = try await PythonExtra.models.interpreter()
         try await versions.data.withScratchFolder(for: "job-\(job.id)") { logs in
@@ -42,11 +44,11 @@ struct HeldOutTest: Sendable {
             environment["TMPDIR"] = logs
             let step = ChildJob<Void>.transcribeHeldOut(
                 of: version, to: output, model: model.location, prompt: model.prompt(forGlossary: glossary),
-                variables: environment)
+                sendsAllChunks: sendsAllChunks, variables: environment)
             do {
                 try await versions.runner.run(step, in: logs, onProgress: onProgress)
             } catch let failure as CommandFailure where failure.code == "output_exists" {
-                // The glossary has changed since an earlier attempt, so the model starts over.
+                // The glossary or the choice of chunks has changed since an earlier attempt, so the model starts over.
                 await removeLink(output)
                 try await versions.runner.run(step, in: logs, onProgress: onProgress)
             }

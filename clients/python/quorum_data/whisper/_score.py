@@ -22,6 +22,7 @@ def main(arguments: list[str]) -> None:
     parser.add_argument("--language", help=LANGUAGE_HELP)
     parser.add_argument("--on", help="the split to score (default: test, or else validation)")
     parser.add_argument("--baseline-prompt", help="the first model's prompt, such as your names and terms")
+    parser.add_argument("--all-chunks", action="store_true", help="also transcribe clips without speech, such as songs")
     options, others = parser.parse_known_args(arguments)
     export = Export(options.export)
     held_out = [name for name in ("test", "validation") if name in export.splits]
@@ -34,7 +35,10 @@ def main(arguments: list[str]) -> None:
             _warn_if_trained_on(set(clips.files), name)
             scratch = Path(folder, str(number))
             scratch.mkdir()
-            transcripts = clips.transcribe(name, None if number else options.baseline_prompt, scratch)
+            choices = ["--all-chunks"] if options.all_chunks else []
+            if options.baseline_prompt and number == 0:
+                choices.append(f"--prompt={options.baseline_prompt}")
+            transcripts = clips.transcribe(name, choices, scratch)
             path = scratch.with_suffix(".jsonl")
             rows = [{"id": key, "prediction": text} for key, text in transcripts.items()]
             path.write_text("".join(json.dumps(row) + "\n" for row in rows))

@@ -31,8 +31,8 @@ class Clips:
             self._files_in(code).mkdir(exist_ok=True)
             (self._files_in(code) / f"{sha256}.flac").write_bytes(audio)
 
-    def transcribe(self, name: str, prompt: str | None, scratch: Path) -> dict[str, str]:
-        """Returns a model's transcript of each clip, by its ID. `scratch` is an empty folder."""
+    def transcribe(self, name: str, options: list[str], scratch: Path) -> dict[str, str]:
+        """Returns a model's transcript of each clip, by its ID. `options` are those of `quorum predict`."""
         model = _model_folder(name, scratch / "model")
         stand_ins = json.loads((model / GENERATION).read_bytes()).get("stand_in_languages", {})
         chunks = defaultdict(list)
@@ -40,8 +40,9 @@ class Clips:
             if stand_in := stand_ins.get(code or "und"):
                 which = f"in {code}" if code else "without a language"
                 print(f"{name}: using {stand_in} for the clips {which}, as in training; --language chooses another")
-            options = {"model": model, "language": stand_in or code, "prompt": prompt}
-            for row in _predict(self._files_in(code), scratch / f"{code}.jsonl", options):
+            language = [f"--language={stand_in or code}"] if stand_in or code else []
+            arguments = [f"--model={model}", *language, *options]
+            for row in _predict(self._files_in(code), scratch / f"{code}.jsonl", arguments):
                 chunks[code, row["source_sha256"]].append((row["start"], row["label"]))
         return {key: " ".join(text for _, text in sorted(chunks[file]) if text) for key, file in self.files.items()}
 
@@ -49,10 +50,9 @@ class Clips:
         return self._folder / f"clips-{language or 'und'}"
 
 
-def _predict(recordings: Path, out: Path, options: dict[str, object]) -> list[dict[str, Any]]:
-    given = [f"--{name}={value}" for name, value in options.items() if value]
+def _predict(recordings: Path, out: Path, options: list[str]) -> list[dict[str, Any]]:
     done = subprocess.run(
-        [*QUORUM, "predict", str(recordings), f"--out={out}", *given], stdout=subprocess.PIPE, text=True, check=False
+        [*QUORUM, "predict", str(recordings), f"--out={out}", *options], stdout=subprocess.PIPE, text=True, check=False
     )
     if done.returncode:
         print(done.stdout, end="", file=sys.stderr)
