@@ -44,7 +44,7 @@ function start() {
   const { input, player, textContext } = taskView.screen;
   const flags = new DeskFlags({ api, path, user, textContext, container: byId("flags") });
   taskView.onShow = (task) => flags.show(task);
-  const noTaskView = new NoTaskView(api, project, () => outbox.flush());
+  const noTaskView = new NoTaskView({ api, project, user }, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
   const tasksLeft = cameForSample(project)
     ? new SampleProgress({ api, project, outbox, queue })

@@ -12,6 +12,7 @@ from support.exports import LabeledProject, files_of, lineage_of, manifest_of
 from support.forms import choice
 from support.gate import sentence
 from support.graded_chats import CHAT, ONLY_TRAIN, TOOLS, VERDICT, Graded, agent_run, rows_of, telltale_replies, turn
+from support.planning import Project
 from support.program import quorum_binary
 from support.server import wait_for
 
@@ -59,6 +60,25 @@ def test_chat_without_keep_teaches_the_verdict_and_warns_outside_its_files(runs,
     assert {row["messages"][-1]["content"] for row in rows_of(tmp_path / "named")} == {"pass", "fail"}
     filtered = runs.rows("chat", tmp_path / "filtered", "--question", "verdict", "--keep", "verdict=fail")
     assert [row["messages"][-1]["content"] for row in filtered] == ["fail"] * 10
+
+
+def test_rows_chosen_by_label_get_no_agreement_coefficient(site, tmp_path):
+    project = Project(site, kind="form", labels=[], form={"fields": TWO_TEXTS, "questions": [VERDICT]}, policy="2/3")
+    rows = [{"id": f"t{n}", "prompt": sentence(n), "response": sentence((n, "reply"))} for n in range(20)]
+    project.send(rows, "replies")
+    votes = [
+        {"id": f"t{n}", "annotator": name, "verdict": "pass" if n % 2 else "fail"}
+        for n in range(20) for name in ("first", "second")]
+    project.send(votes, "answers", {"as": "annotations"})
+    project.call("POST", "versions", {"ratios": ONLY_TRAIN})
+    labeled = LabeledProject(site.data, str(project.id), "")
+    for name, options in (("all", []), ("kept", PASSING)):
+        result = labeled.export("jsonl", tmp_path / name, *options, *site.options)
+        assert result.returncode == 0, result.stderr
+    assert "alpha, nominal | 1" in (tmp_path / "all/README.md").read_text()
+    card = (tmp_path / "kept/README.md").read_text()
+    assert "alpha, nominal" not in card and "rows that were chosen by their labels" in card
+    assert "labels.agreement" not in (tmp_path / "kept/croissant.json").read_text()
 
 
 def test_style_chats_needs_no_condition(runs, tmp_path):

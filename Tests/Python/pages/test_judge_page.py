@@ -78,11 +78,15 @@ def test_judge_is_connected_corrected_changed_and_tested_fairly(site, new_page):
         first_case = page.locator(".cases tbody tr").first.get_by_role("cell")
         request = missed[0].row["messages"][0]["content"]
         expect(first_case).to_contain_text([request, missed[0].reason, f"fail (2 of 2). {COMMENT}"])
+        expect(first_case.first).to_contain_text(f"Last reply: {missed[0].row['messages'][-1]['content']}")
         assert faults_of(page) == []
 
         press(page, "Change the instructions")
         page.get_by_role("dialog").get_by_label("Instructions").fill(STRICT_RULE)
         expect(page.get_by_role("dialog")).to_contain_text(f"sends 500 chats to {server.url} again")
+        page.get_by_label("Send only the labeled tasks").check()
+        expect(page.get_by_role("dialog")).to_contain_text(f"{server.url} again: about {len(drawn)} chats")
+        page.get_by_label("Send only the labeled tasks").uncheck()
         press(page, "Save and grade again")
         newest = page.locator("#judge-versions tbody tr").first.get_by_role("cell")
         expect(newest).to_contain_text(["Version 2 In use", f"+ {STRICT_RULE}", f"{len(drawn)} of {len(drawn)}"])
@@ -97,11 +101,17 @@ def test_judge_is_connected_corrected_changed_and_tested_fairly(site, new_page):
         f"The judge matched people on {len(fresh)} of {len(fresh)} chats.")
     expect(page.locator("#judge-summary")).not_to_contain_text("flatters")
     expect(page.locator("#judge-summary")).to_contain_text("Few or none of the kept ones would be bad")
-    expect(page.locator("#judge-versions")).to_contain_text("compared with people on different tasks")
+    expect(page.locator("#judge-versions")).to_contain_text("compared with people on the same tasks")
+    matched = sum(chat.verdict == chat.truth for chat in fresh)
+    expect(page.locator("#judge-versions tbody tr").last).to_contain_text(f"{matched} of {len(fresh)}")
     expect(page.get_by_role("combobox", name="Model").locator(":checked")).to_have_text("grader, version 2")
     page.locator(".matrix button:enabled").first.click()
     page.locator(".cases tbody tr a").first.click()
     expect(page.locator("#panel")).to_contain_text("grader, version 2")
+    expect(page.locator("main")).not_to_contain_text("grader#2")
+    page.goto(f"{site.base}/projects/{project.id}/quality")
+    expect(page.locator("#models")).to_contain_text("grader, version 2")
+    expect(page.locator("#models")).to_contain_text("They can flatter that version.")
     expect(page.locator("main")).not_to_contain_text("grader#2")
 
 

@@ -46,6 +46,7 @@ ANSWERS: dict[str, list[dict]] = {
     "compare-replies": [
         {"better": "a", "reason": "more correct"}, {"better": "b", "reason": "follows the prompt"}, {"better": "tie"}],
     "entailment": [{"label": "entailment"}, {"label": "neutral"}, {"label": "contradiction"}],
+    "grade-reply": [{"verdict": verdict} for verdict in ("pass", "fail", "pass")],
     "intent-slots": [
         {"intent": "book a table", "slots": span(19, 23, "people") + span(27, 33, "place")},
         {"intent": "set an alarm", "slots": span(11, 24, "time")},

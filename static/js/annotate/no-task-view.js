@@ -10,13 +10,15 @@ import { emptyState } from "../ui/status.js";
 export class NoTaskView {
   #api;
   #project;
+  #user;
   #onCheck;
   #container = byId("no-task");
   #request = null;
   #workerNotice;
 
   /** @param {() => void} onCheck asks for a task now */
-  constructor(api, project, onCheck) {
+  constructor({ api, project, user }, onCheck) {
+    this.#user = user;
     this.#api = api;
     this.#project = project;
     this.#onCheck = onCheck;
@@ -46,10 +48,11 @@ export class NoTaskView {
     const leadPaths = isLead ? [`${path}/counts`, `${path}/jobs?state=running`, `${path}/jobs?state=queued`] : [];
     const request = (this.#request = Promise.all(["/work", ...leadPaths].map(get)));
     const [pending, counts, ...jobLists] = await request;
-    if (request !== this.#request) return;
     const work = pending?.projects.find(({ project }) => project === this.#project.id);
+    const hasSeenAnswers = work?.labeling === "done" && counts?.tasks.open > 0 && (await this.#hasSeenAnswers(counts.tasks.open));
+    if (request !== this.#request) return;
     const isCutting = jobLists.some((list) => list?.jobs.some(({ kind }) => kind === "chunk"));
-    const state = isCutting ? "cutting" : this.#state(work ?? {}, counts?.tasks);
+    const state = isCutting ? "cutting" : this.#state(work ?? {}, counts?.tasks, hasSeenAnswers);
     const steps = this.#nextSteps(state, work?.contested ?? 0, counts?.tasks);
     if (steps.length === 0) steps.push(projectsLink(""));
     steps[0].classList.add("primary");
@@ -61,11 +64,27 @@ export class NoTaskView {
   }
 
   /** `tasks` has the project's counts if the user leads it, and must then learn why tasks are still open. */
-  #state({ labeling, withheld }, tasks) {
+  #state({ labeling, withheld }, tasks, hasSeenAnswers) {
     if (!["done", "empty"].includes(labeling)) return "waiting";
     if (withheld > 0) return "withheld";
     if (labeling === "empty" || !tasks || tasks.open === 0) return labeling;
+    if (hasSeenAnswers) return "seen";
     return this.#project.policy.startsWith("1/") ? "passed-over" : "short-of-quorum";
+  }
+
+  /**
+   * Returns whether some open tasks are not served although they are not answered by the user, skipped or allocated.
+   * The user has then seen their answers.
+   *
+   * @param {number} open
+   */
+  async #hasSeenAnswers(open) {
+    const path = `/projects/${this.#project.id}`;
+    const paths = [`task-search/counts?annotator=${this.#user.id}`, "task-search/counts?skipped=true", "allocations"];
+    const responses = await Promise.all(paths.map((each) => this.#api.get(`${path}/${each}`))).catch(() => null);
+    if (responses === null) return false;
+    const [answered, skipped, { allocations }] = responses;
+    return open > allocations.reduce((sum, { tasks }) => sum + tasks.open, answered.counts.open + skipped.counts.open);
   }
 
   #nextSteps(state, contested, tasks) {
@@ -81,7 +100,7 @@ export class NoTaskView {
       tasks?.settled > 0 && link("export", t("download.start")),
       tasks?.settled > 0 && link("speech", t("desk.none.train")),
       state === "passed-over" && this.#serveSkippedButton(),
-      (state === "passed-over" || needsPeople) && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
+      (state === "passed-over" || state === "seen" || needsPeople) && link("tasks", t("desk.none.open-tasks"), { state: "open" }),
       state === "empty" && tasks && link("sources", t("desk.none.upload")),
     ].filter(Boolean);
   }

@@ -9,7 +9,7 @@ import { t } from "../i18n/messages.js";
 export const TEMPLATES = {
   classify: ["classify-text", "moderate", "entailment", "intent-slots", "check-caption"],
   mark: ["named-entities", "relations", "question-answering", "translation-errors", "post-edit"],
-  judge: ["compare-replies", "rate-replies", "rank-replies", "rate-chat", "check-agent", "check-rag", "write-reply"],
+  judge: ["grade-reply", "compare-replies", "rate-replies", "rank-replies", "rate-chat", "check-agent", "check-rag", "write-reply"],
   listen: ["transcribe", "check-transcript", "speaker-turns", "sound-events", "listening-test"],
 };
 

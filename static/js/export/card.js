@@ -2,8 +2,10 @@
 
 import { byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
-import { formatBytes, formatCount } from "../i18n/format.js";
+import { formatBytes, formatCount, formatPercent } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
+import { excessiveShare } from "../model/judge/bad-rows.js";
+import { noticeBox } from "../ui/notice.js";
 import { verdict } from "../ui/status.js";
 import { archiveURL, reportURL } from "../versions/addresses.js";
 import { exportVerdict, failureMessage, verdictOfVersion } from "../versions/verdict.js";
@@ -32,9 +34,16 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
     lines.map(([key, count]) => [element("dt", {}, t(`export.count.${key}`)), element("dd", {}, formatCount(count))]));
   const kept = rows?.kept?.by_judge ? rows.kept : null;
   const waitsForSample = waitingInSample(rows, choice) > 0;
-  renderIfChanged(byId("card-remarks"), [kept, choice.isPairs, waitsForSample], () => [
+  const badShare = kept && excessiveShare(kept.bad, kept.examples);
+  const toJudge = pageURL(page.project, "model", choice.judge === null ? {} : { judge: choice.judge });
+  renderIfChanged(byId("card-remarks"), [kept, choice.isPairs, choice.teachesVerdict, choice.isFormat, toJudge, waitsForSample], () => [
+    choice.teachesVerdict && graderRemark(choice),
     waitsForSample && sampleRemark(page.project),
-    kept && [badRows(page.project, kept, choice.isPairs), choice.isPairs && caption(t("export.bad.pairs"))],
+    kept && [badRows(toJudge, kept, choice.isPairs), choice.isPairs && caption(t("export.bad.pairs"))],
+    badShare !== null && noticeBox(
+      "warn", null, element("p", {}, t("export.bad.too-many", { share: formatPercent(badShare) })),
+      element("a", { class: "button primary", href: toJudge }, t("judge.improve")),
+    ),
   ]);
   // Rows that conditions choose have no verdict before the gate has seen them.
   const version = choice.request?.keep ? undefined : state.versions.find((each) => each.name === name);
@@ -48,6 +57,7 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
 
   const [start, again] = [byId("start"), byId("download-again")];
   start.textContent = t(isSpreadsheet ? "download.start" : "export.start");
+  start.classList.toggle("primary", badShare === null);
   start.hidden = Boolean(job) || outcome?.phase === "stopped";
   start.ariaDisabled = outcome?.phase === "running" ? "true" : null;
   again.hidden = !job;
@@ -81,6 +91,12 @@ function waitingInSample(rows, { judge }) {
   return judge === null ? 0 : rows?.waiting_in_sample ?? 0;
 }
 
+/** @param {import("./plan.js").Choice} choice who asks for a grader needs no warning, but a format hides what it teaches */
+function graderRemark({ isFormat }) {
+  const text = element("p", {}, t("export.teaches-verdict"));
+  return isFormat ? noticeBox("warn", null, text) : text;
+}
+
 /** @param {any} project */
 function sampleRemark(project) {
   return element("p", {}, t("export.sample-waits"), " ", element("a", { href: pageURL(project, "model") }, t("export.sample-waits.see")));
@@ -94,15 +110,16 @@ function withoutZeros(first, ...others) {
 /**
  * How many of the judge's rows are wrong. Pairs are no random subset of those rows, so only the bound holds for them.
  *
- * @type {(project: any, kept: import("./row-preview.js").Kept, isPairs: boolean) => HTMLElement}
+ * @type {(toJudge: string, kept: import("./row-preview.js").Kept, isPairs: boolean) => HTMLElement}
  */
-function badRows(project, { bad, max_bad: bound, flatters, problem }, isPairs) {
-  const why = element("a", { href: pageURL(project, "model") }, t("export.bad.why"));
+function badRows(toJudge, { by_judge: rows, bad, max_bad: bound, flatters, problem }, isPairs) {
+  const why = element("a", { href: toJudge }, t("export.bad.why"));
   if (flatters || bad === null || bound === null) {
     return element("p", {}, t(flatters ? "export.bad.flatters" : `export.bad.${problem ?? "no_sample"}`), " ", why);
   }
   if (isPairs) return element("p", {}, tNodes("export.bad.bound", { bound: element("b", {}, formatCount(bound)) }), " ", why);
-  return element("p", {}, tNodes("export.bad", { bad: element("b", {}, formatCount(bad)), bound }), " ", why);
+  const values = { bad: element("b", {}, formatCount(bad)), share: formatPercent(bad / rows), bound };
+  return element("p", {}, tNodes("export.bad", values), " ", why);
 }
 
 /** @param {Outcome} outcome one that has not delivered any file */

@@ -1,6 +1,7 @@
 import { columns, element, stack } from "../dom.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { questionTitle } from "../tasks/questions.js";
 import { field, labeledBox, select } from "../ui/field.js";
 import { describeConditions } from "./conditions.js";
@@ -48,10 +49,17 @@ export class FormatOptions {
     this.element.querySelector("details").open = true;
   }
 
+  /** @param {string} name "" for all questions, or for the chats themselves */
+  chooseQuestion(name) {
+    this.element.elements.question.value = name;
+  }
+
   /** Shows only the options that a format supports. */
   showFor(format) {
     const { features, dtype, captions, fail_on: gate } = this.element.elements;
     const { styles, stores_features, stores_extra_columns } = format;
+    // A question that was left over from another format would turn the chats into their verdicts.
+    if (format.writes_chats && format.name !== this.#format?.name) this.chooseQuestion("");
     this.#format = format;
     // By default, the server does not check subtitles.
     gate.options[0].text = t(styles.includes("captions") ? "gate.subtitles" : "gate.on-leakage");
@@ -67,12 +75,12 @@ export class FormatOptions {
   }
 
   /** Offers the parts of a form that the format can hold. */
-  #offerQuestions({ questions, holds_form }) {
+  #offerQuestions({ questions, holds_form, writes_chats }) {
     const { question } = this.element.elements;
     question.closest(".field").hidden = !questions;
     if (!questions) return;
-    // Without a question, a format that writes chats takes them from the conditions.
-    const fitting = holds_form || questions.length === 0 ? ["", ...questions] : questions;
+    question.options[0].text = t(writes_chats ? "export.question.chats" : "export.all-questions");
+    const fitting = holds_form || writes_chats || questions.length === 0 ? ["", ...questions] : questions;
     for (const option of question.options) option.disabled = !fitting.includes(option.value);
     if (!fitting.includes(question.value)) question.value = fitting[0];
   }
@@ -120,7 +128,7 @@ export function describeOptions(options, project) {
     ["min_agreement", t("export.min-agreement"), formatCount],
     ["languages", t("export.languages"), formatList],
     ["groups", t("export.groups"), formatList],
-    ["since_model", t("export.since-model"), String],
+    ["since_model", t("export.since-model"), modelTitle],
   ];
   return parts
     .filter(([key]) => String(options[key] ?? "") !== "")
@@ -173,7 +181,7 @@ function optionFields({ formats, features, dtypes, columns: extra, models, align
     element(
       "div",
       { class: "stack", hidden: models.length === 0 },
-      field(t("export.since-model"), select("since_model", [["", t("export.any-time")], ...verbatim(models)])),
+      field(t("export.since-model"), select("since_model", [["", t("export.any-time")], ...models.map((name) => [name, modelTitle(name)])])),
       labeledBox({ name: "corrected" }, element("span", {}, t("export.corrected"))),
     ),
   );

@@ -5,7 +5,13 @@ import { FormatOptions } from "./format-options.js";
 import { OPENAI_CALLS, purposeOf, purposesFor, purposeTitle } from "./purposes.js";
 
 /**
- * @typedef {{title: string, request: Record<string, any> | null, isForChats?: boolean}} Choice the spreadsheet has no request
+ * @typedef {object} Choice
+ * @property {string} title
+ * @property {Record<string, any> | null} request the spreadsheet has none
+ * @property {boolean} isForChats whether the rows are the graded chats themselves, or pairs of them
+ * @property {boolean} teachesVerdict whether the reply of each row is the verdict on a chat
+ * @property {boolean} isFormat whether the user chose a format instead of a purpose
+ *
  * @typedef {import("./purposes.js").Purpose} Purpose
  */
 
@@ -49,12 +55,19 @@ export class FormatStep {
 
   /** @returns {Choice} */
   get choice() {
-    if (this.#chosen === OTHER) return { title: this.#other.title, request: this.#options?.request ?? null };
-    const purpose = /** @type {Purpose} */ (this.#purposes.find((each) => keyOf(each) === this.#chosen));
-    const { request, isForChats } = purpose;
+    const purpose = this.#purposes.find((each) => keyOf(each) === this.#chosen);
+    const request = purpose ? purpose.request : this.#options?.request ?? null;
+    const isForChats = Boolean(purpose ? purpose.isForChats : this.#other.writes_chats && !request?.question);
+    const isGrader = (/** @type {Purpose} */ each) =>
+      each.name === "grader" && each.request?.format === request?.format && each.request?.question === request?.question;
     const styles = [...(request?.styles ?? []), OPENAI_CALLS];
-    const hasStyle = isForChats && this.#openAICalls.checked;
-    return { title: purposeTitle(purpose), request: hasStyle ? { ...request, styles } : request, isForChats };
+    return {
+      title: purpose ? purposeTitle(purpose) : this.#other.title,
+      request: isForChats && this.#openAICalls.checked ? { ...request, styles } : request,
+      isForChats,
+      teachesVerdict: !isForChats && this.#purposes.some(isGrader),
+      isFormat: !purpose,
+    };
   }
 
   /** "csv" or "xlsx" */
@@ -113,7 +126,10 @@ export class FormatStep {
     const purpose = purposeOf(this.#page.project, options, job);
     this.#openAICalls.checked = Boolean(job.options?.styles?.includes(OPENAI_CALLS));
     if (purpose) this.#chosen = keyOf(purpose);
-    else if (this.#formats.some(({ name }) => name === job.format)) this.#chooseFormat(job.format);
+    else if (this.#formats.some(({ name }) => name === job.format)) {
+      this.#chooseFormat(job.format);
+      this.#options?.chooseQuestion(job.options?.question ?? "");
+    }
   }
 
   /** @param {string} value a purpose's key or a format's name */

@@ -1,6 +1,8 @@
 // The headline of the Export page: how many rows are ready, or what became of the export that was started here.
 
+import { formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { excessiveShare } from "../model/judge/bad-rows.js";
 import { MIN_EXAMPLES } from "../report/checks.js";
 import { showHeadlineOf } from "../report/headline.js";
 import { showHeadline } from "../ui/headline.js";
@@ -48,7 +50,11 @@ export function readyHeadline({ project, may }, { tasks }, rows, summary) {
 function selectionHeadline({ examples, kept }, total, { choice, last }) {
   const count = kept?.examples ?? examples;
   if (choice.isPairs && kept) {
-    return { answer: t("export.ready-pairs", { count: Math.min(count, kept.left_out) }), sequel: t("export.ready-pairs.sequel") };
+    return { answer: t("export.pairs"), sequel: t("export.pairs.at-most", { count: Math.min(count, kept.left_out) }) };
+  }
+  const badShare = kept ? excessiveShare(kept.bad, count) : null;
+  if (badShare !== null) {
+    return { answer: t("export.many-bad", { share: formatPercent(badShare), rows: count }), sequel: t("export.many-bad.sequel"), look: "warn" };
   }
   const answer = t(choice.isForChats ? "export.ready-chats" : "export.ready-of", { count, total });
   return { answer, sequel: last ? growth(count, { ...last, is_exported: true }) : "" };

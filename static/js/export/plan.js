@@ -90,7 +90,7 @@ export class Plan {
     const { choice } = this.#format;
     const request = requestKeeping(this.#page.project, choice, this.#selection.keep);
     const judge = this.#version === null ? this.#selection.judge : null;
-    return { ...choice, request, judge, isPairs: Boolean(choice.isForChats) && request?.format === "preference" };
+    return { ...choice, request, judge, isPairs: choice.isForChats && request?.format === "preference" };
   }
 
   /** What the headline needs besides `rows`, or null until the form is shown. */
@@ -140,7 +140,7 @@ export class Plan {
     const job = LINK.has("keep") ? undefined : state.jobs.find((each) => each.export_name);
     this.#format.show(state.options, { hasRows: this.#hasRows(state), isEarlier: false }, job);
     if (LINK.has("keep")) this.#format.chooseFilterable();
-    const isForChats = Boolean(this.#format.choice.isForChats);
+    const { isForChats } = this.#format.choice;
     const judge = LINK.get("judge") ?? state.versions.find(({ name }) => name === job?.version)?.judge ?? null;
     if (LINK.has("keep") || job) this.#selection.preselect(isForChats, job ? job.options?.keep ?? [] : LINK.getAll("keep"), judge);
     this.#showSelection(state);
@@ -156,8 +156,7 @@ export class Plan {
 
   /** @param {State} state */
   #showSelection({ options }) {
-    const { request, isForChats = false } = this.#format.choice;
-    this.#selection.show(options, { isOffered: request !== null, isForChats, isEarlier: this.#version !== null });
+    this.#selection.show(options, this.#format.choice, this.#version !== null);
   }
 
   get #subjectOfCount() {
@@ -197,6 +196,8 @@ export class Plan {
     }
     const { choice } = this;
     this.#splits.showRows(this.#preview, isEarlier, remarkOnSplits(choice, isEarlier));
+    const addJudge = this.#selection.mayAddJudge ? () => this.#selection.addJudge() : null;
+    this.#splits.warnOfSmallTrain(isEarlier || choice.request === null || this.#preview.isOutdated ? null : this.rows, addJudge);
     const isCertain = !this.#preview.isOutdated && (isEarlier || !this.#splits.fields.draft.tie_rewordings);
     showCard(this.#page, state, { choice, rows: this.rows, isCertain, outcome: this.#ownOutcome(choice) });
     this.#onChange();

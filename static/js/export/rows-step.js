@@ -29,6 +29,8 @@ export class RowsStep {
   #selections = new Map();
   /** @type {Selection} */
   #current = { conditions: [], judge: null };
+  /** The key of the selection that was shown last. */
+  #isForChats = false;
 
   /**
    * @param {import("../tasks/questions.js").Project} project
@@ -50,21 +52,35 @@ export class RowsStep {
     return this.#current.judge;
   }
 
+  /** Whether a judge's verdicts could stand in for the missing labels, but do not. */
+  get mayAddJudge() {
+    return !byId("rows-step").hidden && this.#models.length > 0 && this.judge === null;
+  }
+
+  addJudge() {
+    this.#chooseJudge(this.#models[0]);
+    this.#useJudge.focus();
+  }
+
   /** @type {(isForChats: boolean, keep: string[], judge: string | null) => void} */
   preselect(isForChats, keep, judge) {
+    this.#isForChats = isForChats;
     this.#selections.set(isForChats, { conditions: keep.map(parseCondition), judge });
   }
 
   /**
    * @param {{filters: Filter[], models: string[]}} options the project's export options
-   * @param {{isOffered: boolean, isForChats: boolean, isEarlier: boolean}} subject a version's verdicts are frozen
+   * @param {import("./format-step.js").Choice} choice
+   * @param {boolean} isEarlier whether the rows are those of a version, whose verdicts are frozen
    */
-  show({ filters, models }, { isOffered, isForChats, isEarlier }) {
+  show({ filters, models }, { request, isForChats, isFormat, teachesVerdict }, isEarlier) {
     this.#filters = filters;
     this.#models = models;
-    const isShown = isOffered && filters.length > 0;
+    const isShown = request !== null && filters.length > 0;
+    // A format such as Parquet says nothing about the rows, so it keeps those that were chosen.
+    if (isShown && (isForChats || teachesVerdict || !isFormat)) this.#isForChats = isForChats;
     byId("rows-step").hidden = !isShown;
-    this.#current = isShown ? this.#selection(isForChats) : { conditions: [], judge: null };
+    this.#current = isShown ? this.#selection(this.#isForChats) : { conditions: [], judge: null };
     const { conditions, judge } = this.#current;
     renderIfChanged(byId("conditions"), [conditions, filters, isForChats], () =>
       conditions.length === 0 ? element("p", { class: "muted" }, t("export.keep.none")) : conditions.map((_, index) => this.#row(index)));

@@ -1,7 +1,8 @@
-import { byId, element, renderIfChanged } from "../dom.js";
+import { actionButton, byId, element, renderIfChanged } from "../dom.js";
 import { pageURL } from "../frame/project-nav.js";
 import { formatCount } from "../i18n/format.js";
 import { t, tNodes } from "../i18n/messages.js";
+import { noticeBox } from "../ui/notice.js";
 import { termTip } from "../ui/term.js";
 import { SplitFields, SPLITS } from "../versions/split-fields.js";
 import { movesNotice } from "./split-moves.js";
@@ -74,6 +75,29 @@ export class SplitStep {
       if (tiesRewordings) return [moves, caption(t("splits.rewordings-unknown"))];
       return moves ?? (comparison && caption(describeKept(comparison, rows?.name)));
     });
+  }
+
+  /**
+   * Warns if the random sample leaves train less than half of its share.
+   *
+   * @param {import("./row-preview.js").Rows | null} rows null if the splits cannot be changed, or are not counted yet
+   * @param {(() => void) | null} addJudge null if no judge can add rows
+   */
+  warnOfSmallTrain(rows, addJudge) {
+    const { examples = 0, splits: { train = 0 } = {} } = rows?.kept ?? rows ?? {};
+    const isSmall = rows !== null && isEvaluatedOnSample(rows) && 2 * train < this.fields.draft.ratios.train * examples;
+    renderIfChanged(byId("small-train"), [isSmall, train, examples, addJudge !== null], () => isSmall && noticeBox(
+      "warn", null, element("p", {}, t("splits.small-train", { train, rows: examples })),
+      addJudge && actionButton("button small", t("splits.add-judge"), addJudge),
+      actionButton("button small", t("splits.train-on-all"), () => this.#trainOnAll()),
+    ));
+  }
+
+  async #trainOnAll() {
+    this.fields.fill({ ...this.fields.draft, ratios: { train: 1, validation: 0, test: 0 } });
+    this.unfold();
+    byId("change-splits").focus();
+    await this.#onChange();
   }
 
   /** @param {string} name the version whose options apply again */

@@ -9,6 +9,11 @@ export function withoutVersion(name) {
   return name.replace(VERSION, "");
 }
 
+/** @param {string} name */
+export function isLaterVersion(name) {
+  return VERSION.test(name);
+}
+
 /** @type {(name: string) => string} such as "grader, version 2" */
 export function modelTitle(name) {
   const number = name.match(VERSION)?.[1];

@@ -2,6 +2,7 @@ import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
 import { field, labeledBox, select } from "../ui/field.js";
 import { buildForm } from "../ui/form.js";
+import { modelTitle } from "./model-names.js";
 
 /** @typedef {{model: string, may_know_sample: boolean}} Candidate */
 
@@ -12,7 +13,7 @@ import { buildForm } from "../ui/form.js";
  * @param {import("./learning-view.js").Change} change
  */
 export function modelTestForm(models, change) {
-  const choice = select("model", models.map(({ model }) => [model, model]), models[0].model);
+  const choice = select("model", models.map(({ model }) => [model, modelTitle(model)]), models[0].model);
   const declaration = labeledBox({ name: "independent" }, t("budget.independent"));
   const showDeclaration = () => (declaration.hidden = !models[choice.selectedIndex].may_know_sample);
   choice.addEventListener("change", showDeclaration);

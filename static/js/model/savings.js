@@ -5,6 +5,7 @@ import { t } from "../i18n/messages.js";
 import { field, select } from "../ui/field.js";
 import { Notice } from "../ui/notice.js";
 import { isBuiltIn } from "./local-models.js";
+import { modelTitle } from "./model-names.js";
 import { groupTables, holdoutPart } from "./savings-comparisons.js";
 import { figures, summary } from "./savings-summary.js";
 
@@ -71,8 +72,8 @@ export class SavingsView {
 
   #modelChoice(shown) {
     const names = this.#report.models.map(({ model }) => model);
-    if (names.length === 1) return element("p", { class: "muted" }, t("savings.of-model", { model: shown.model }));
-    const choice = select("model", names.map((name) => [name, name]), shown.model);
+    if (names.length === 1) return element("p", { class: "muted" }, t("savings.of-model", { model: modelTitle(shown.model) }));
+    const choice = select("model", names.map((name) => [name, modelTitle(name)]), shown.model);
     // The label lets the focus find the new element after a render.
     choice.ariaLabel = t("savings.version");
     choice.addEventListener("change", () => {

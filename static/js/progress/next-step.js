@@ -14,6 +14,7 @@ const MAX_STUCK_TASKS = 500;
 
 const TO_CONTESTED = { page: "review", query: { show: "contested" } };
 const TO_FLAGS = { page: "review", query: { show: "flags" } };
+const TO_JUDGE = { page: "model", action: "judge-result" };
 
 /**
  * @typedef {object} Step
@@ -32,9 +33,9 @@ export function nextSteps(project, state) {
   const others = [
     tasks.contested > 0 && { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } },
     state.flags > 0 && first.name !== "withheld" && { name: "flags", ...TO_FLAGS, values: { count: state.flags } },
-    state.hasJudge && { name: "judge-result", page: "model", action: "judge-result" },
+    state.judge && first.name !== "judged" && { name: "judge-result", ...TO_JUDGE },
     tasks.settled > 0 && mayExport && { name: "download", page: "export" },
-    !state.hasJudge && modelStep(project, state),
+    !state.judge && modelStep(project, state),
   ];
   return [first, ...others.filter((step) => step && step.name !== first.name && mayOpen(project, step.page))].slice(0, 3);
 }
@@ -50,15 +51,17 @@ function modelStep(project, { timeline: { tasks, model_labels: modelLabels }, mo
   return tasks.settled > 0 && { name: "own-model", page: "speech" };
 }
 
-function nextStep(project, { timeline, versions, allocations, sources }) {
+function nextStep(project, { timeline, versions, allocations, sources, judge }) {
   const { tasks } = timeline;
   if (totalOf(tasks) === 0) return firstStep(sources);
   if (timeline.withheld_tasks > 0) {
     return { name: "withheld", ...TO_FLAGS, values: { count: timeline.withheld_tasks } };
   }
+  if (judge?.hasGradedRest) return { name: "judged", ...TO_JUDGE };
   const obstacle = tasks.open > 0 ? lackOfPeople(project, timeline, allocations) : null;
   if (obstacle) return obstacle;
   if (tasks.contested > 0) return { name: "settle", ...TO_CONTESTED, values: { count: tasks.contested } };
+  if (judge?.awaited > 0) return { name: "sample", page: "annotate", values: { count: judge.awaited } };
   if (tasks.open > 0) {
     return { name: isAlone(project, timeline) ? "label" : "answer", page: "annotate", values: { count: tasks.open } };
   }

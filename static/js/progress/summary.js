@@ -8,14 +8,14 @@ import { taskState } from "../ui/status.js";
 import { termTip } from "../ui/term.js";
 
 /** How far the project is, as a sentence, a bar and a count for each state. */
-export function summary(project, timeline) {
+export function summary(project, timeline, judge) {
   const { tasks } = timeline;
   const total = totalOf(tasks) - tasks.discarded;
   if (totalOf(tasks) === 0) return [headline(t("progress.empty"))];
   const sentence =
     tasks.settled === total
       ? headline(t("progress.all-settled", { count: total }))
-      : headline(t("progress.settled", { settled: tasks.settled, count: total }), outlook(tasks));
+      : headline(t("progress.settled", { settled: tasks.settled, count: total }), outlook(tasks, judge));
   const legend = ["settled", "contested", "open", "discarded"]
     .filter((state) => state === "settled" || tasks[state] > 0)
     .map((state) => {
@@ -29,6 +29,8 @@ export function summary(project, timeline) {
   return [sentence, progressBar(tasks), element("ul", { class: "row number legend" }, legend)];
 }
 
-function outlook({ open }) {
+function outlook({ open }, judge) {
+  if (judge?.hasGradedRest) return t("progress.outlook.judged");
+  if (judge?.awaited > 0) return t("progress.outlook.sample", { count: judge.awaited });
   return open === 0 ? t("progress.outlook.experts") : t("progress.outlook.open", { count: open });
 }

@@ -25,13 +25,15 @@ export function hasChart({ days, tasks }) {
 /**
  * A sentence about the progress, the chart, and the same numbers as a table.
  *
- * @param {Timeline} response
+ * @param {Timeline & {judge?: import("./judge-progress.js").JudgeProgress | null}} response
  */
 export function timelineSection(response) {
   const steps = stepsOf(response);
   const isYoung = isByClock(steps) || daysSince(response.days[0].date, response) < MIN_DAYS_FOR_PACE;
-  const timeline = isYoung ? { ...response, pace: null, finish: null } : response;
-  const [title, remark] = sentences(timeline, steps);
+  // People are not meant to label the tasks that a judge has graded, so there is no end to forecast.
+  const isLeftToJudge = Boolean(response.judge?.hasGradedRest);
+  const timeline = isYoung || isLeftToJudge ? { ...response, pace: null, finish: null } : response;
+  const [title, remark] = isLeftToJudge ? [settledSentence(timeline, steps), null] : sentences(timeline, steps);
   return [
     element("div", {}, element("h2", { id: "timeline-title" }, title), remark && element("p", { class: "note muted" }, remark)),
     timelineChart(timeline, steps),
@@ -42,17 +44,21 @@ export function timelineSection(response) {
 /** @type {(timeline: Timeline, steps: Steps) => [string, string | null]} */
 function sentences(timeline, steps) {
   const { today, days, tasks, finish } = timeline;
-  const [first, last] = [days[0].date, days[days.length - 1].date];
+  const last = days[days.length - 1].date;
   const left = tasks.open + tasks.contested;
   if (finish) return [finishSentence(finish.expected, timeline), paceSentence(timeline)];
   if (left === 0 && (last !== today || !isByClock(steps))) return [t("progress.finished", { day: longDay(last) }), null];
   if (daysSince(last, timeline) >= STALLED_DAYS) {
     return [t("progress.stalled", { day: longDay(last) }), t("progress.left", { count: left })];
   }
-  const title = isByClock(steps)
+  return [settledSentence(timeline, steps), left === 0 ? null : (paceSentence(timeline) ?? t("progress.too-early"))];
+}
+
+/** @type {(timeline: Timeline, steps: Steps) => string} */
+function settledSentence({ days, tasks }, steps) {
+  return isByClock(steps)
     ? t(`progress.settled-in.${steps.unit}`, { settled: tasks.settled, count: steps.last - steps.first + 1 })
-    : t("progress.settled-since", { count: tasks.settled, day: longDay(first) });
-  return [title, left === 0 ? null : (paceSentence(timeline) ?? t("progress.too-early"))];
+    : t("progress.settled-since", { count: tasks.settled, day: longDay(days[0].date) });
 }
 
 /** @type {(date: string, timeline: Timeline) => string} */

@@ -1,5 +1,6 @@
 import { formatCount, formatDate, formatDecimal, formatPercent, formatRate } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { table } from "../ui/table.js";
 import { formatCoefficient, withTrend } from "./rate-cells.js";
 
@@ -11,7 +12,7 @@ export function dayTable(models, isText) {
     [t("quality.model"), ...columns.map((name) => t(`quality.column.${name}`))],
     models.flatMap(({ model, days }) =>
       days.map((entry) => [
-        model,
+        modelTitle(model),
         formatDate(entry.day, { dateStyle: "medium", timeZone: "UTC" }),
         formatCount(entry.predictions),
         entry.mean_score === null ? "–" : formatDecimal(entry.mean_score, 3),

@@ -1,6 +1,7 @@
 import { byId, element, renderIfChanged, stack } from "../dom.js";
 import { formatCount, formatDateTime, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { isLaterVersion, modelTitle } from "../model/model-names.js";
 import { Form } from "../ui/form.js";
 import { busyButton } from "../ui/row-action.js";
 import { table } from "../ui/table.js";
@@ -49,7 +50,7 @@ export class ModelView {
       t("quality.models-table"),
       [t("quality.model"), ...headers(names)],
       models.map((entry) => [
-        entry.model,
+        modelTitle(entry.model),
         formatCount(entry.predictions),
         ...sides.map((side) => (entry.agreement ? shareCell(entry.agreement[side]) : "–")),
         matchRateCell(entry.labels),
@@ -57,13 +58,17 @@ export class ModelView {
       ]),
       names.map((_, index) => index + 1),
     );
-    return stack(content, element("p", { class: "hint readable" }, t(sides.length > 0 ? "quality.alike-hint" : "quality.no-alike-hint")));
+    const hints = [
+      models.some(({ model }) => isLaterVersion(model)) && "quality.later-version-hint",
+      sides.length > 0 ? "quality.alike-hint" : "quality.no-alike-hint",
+    ];
+    return stack(content, hints.map((key) => key && element("p", { class: "hint readable" }, t(key))));
   }
 
   #updateModelOptions(names) {
     const select = byId("accept-model");
     const chosen = select.value;
-    renderIfChanged(select, names, () => names.map((name) => element("option", { value: name }, name)));
+    renderIfChanged(select, names, () => names.map((name) => element("option", { value: name }, modelTitle(name))));
     if (names.includes(chosen)) select.value = chosen;
   }
 
@@ -87,7 +92,7 @@ export class ModelView {
     const inForce = this.#mayAccept ? this.#undoButton(entry) : t("quality.accept.in-force");
     return [
       element("span", { class: "nowrap" }, formatDateTime(entry.created_at)),
-      entry.model,
+      modelTitle(entry.model),
       formatCount(entry.threshold),
       formatCount(entry.accepted),
       `${formatCount(entry.checked)} (${formatPercent(entry.checked_share)})`,
@@ -97,7 +102,7 @@ export class ModelView {
   }
 
   #undoButton({ id, accepted, model }) {
-    const label = t("quality.accept.undo", { count: accepted, model });
+    const label = t("quality.accept.undo", { count: accepted, model: modelTitle(model) });
     return busyButton("button small", t("common.undo"), () => this.#undo(id), { "aria-label": label });
   }
 

@@ -2,6 +2,7 @@
 
 import { element } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { questionTitle } from "../tasks/questions.js";
 import { table } from "../ui/table.js";
 import { alikeCell, errorRateCell, formatCoefficient, matchRateCell } from "./rate-cells.js";
@@ -54,7 +55,7 @@ export function accuracyByQuestion(project, { questions = [], annotators, models
     const rows = subjects.flatMap((subject) => {
       const shares = questions.map((question) => shareOf(question, subject));
       const cells = shares.map((share) => (share ? cell(share) : "–"));
-      const name = element("bdi", {}, subject.name ?? subject.model);
+      const name = element("bdi", {}, subject.name ?? modelTitle(subject.model));
       return shares.some((share) => share?.compared || share?.tasks) ? [[name, ...cells]] : [];
     });
     if (rows.length === 0) return [];

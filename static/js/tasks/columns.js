@@ -133,14 +133,25 @@ export function questionHeading({ form }, { about, ...question }) {
   return [element("small", {}, element("bdi", {}, title)), " ", element("bdi", {}, columnName(form, about))];
 }
 
+/** What a form's values say to one question, without its title. */
+function questionText(project, question, values, { fields }) {
+  const parts = partsOf(project.form, question, new Map(Object.entries(fields)), values);
+  return parts.map((part) => {
+    const value = valueAt(values, question, part.position);
+    return value === "" ? "–" : valueText(project, value, part);
+  }).join(" · ");
+}
+
+/** A whole answer for a narrow cell, which a question's title would fill. Answers about the whole task come first. */
+function briefText(project, answer, chunk) {
+  const questions = votedQuestions(project).toSorted((a, b) => Number(Boolean(a.each)) - Number(Boolean(b.each)));
+  if (questions.length === 0) return shortText(project, answer, chunk);
+  const values = readValues(project.form, answer);
+  return questions.map((question) => questionText(project, question, values, chunk)).filter(Boolean).join(" · ");
+}
+
 function questionColumn(project, question) {
-  const describe = (values, { fields }) => {
-    const parts = partsOf(project.form, question, new Map(Object.entries(fields)), values);
-    return parts.map((part) => {
-      const value = valueAt(values, question, part.position);
-      return value === "" ? "–" : valueText(project, value, part);
-    }).join(" · ");
-  };
+  const describe = (values, chunk) => questionText(project, question, values, chunk);
   const cell = (row) => {
     const standing = row.questions?.[question.name]?.state;
     if (standing === "settled") return excerpt(describe(settledValues(project.form, row.questions), row.chunk));
@@ -171,7 +182,8 @@ function compared(project, row, field, title) {
   if (row[field] === null) return row.hidden && muted("tasks.hidden");
   const properties = { class: "differs", role: "img", "aria-label": t("tasks.differs"), title: t("tasks.differs") };
   const mark = element("span", properties, t("tasks.differs-sign"));
-  const text = excerpt(shortText(project, row[field].answer, row.chunk).replaceAll("\n", " · "));
+  const text = excerpt(briefText(project, row[field].answer, row.chunk).replaceAll("\n", " · "));
+  text.title = shortText(project, row[field].answer, row.chunk).slice(0, MAX_LENGTH);
   // A phone shows no headers.
   const header = element("span", { class: "muted if-phone", "aria-hidden": "true" }, title);
   return element("span", { class: "marked" }, header, row[field].differs && mark, text);

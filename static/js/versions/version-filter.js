@@ -2,6 +2,7 @@ import { kindOf } from "../answers/kinds.js";
 import { element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
+import { modelTitle } from "../model/model-names.js";
 import { furtherConditions } from "../tasks/conditions.js";
 import { questionTitle } from "../tasks/questions.js";
 
@@ -28,7 +29,7 @@ function conditions(project, filter, { sources, annotators }) {
     q: (text) => named(t("tasks.column.text"), text),
     question: (name) => named(t("quality.questions.question"), questionTitle(project, name)),
     label: (label) => named(t("tasks.column.label"), kindOf(project).fixedLabels?.[label] ?? label),
-    model: (model) => named(t("tasks.column.model"), model),
+    model: (model) => named(t("tasks.column.model"), modelTitle(model)),
     verdict: (verdict) => named(t("tasks.column.verdict"), kindOf(project).fixedLabels?.[verdict] ?? verdict),
     state: (state) => named(t("tasks.column.state"), t(`state.${state}`)),
     source: (id) => named(t("tasks.column.source"), nameIn(sources, id)),

@@ -2,7 +2,7 @@
 
 import { isComment, readValues, valueAt } from "../../answers/forms.js";
 import { element, tightStack } from "../../dom.js";
-import { gistOf } from "../../fields/values.js";
+import { fieldTitle, gistOf, holdsFiles, textOf } from "../../fields/values.js";
 import { pageURL } from "../../frame/project-nav.js";
 import { t } from "../../i18n/messages.js";
 import { taskName } from "../../tasks/task-numbers.js";
@@ -12,6 +12,8 @@ import { table } from "../../ui/table.js";
 /** @typedef {import("./subject.js").Subject} Subject */
 
 const MAX_CASES = 5;
+const MAX_REPLIES = 3;
+const MAX_REPLY_LENGTH = 300;
 const MAX_COMMENT_LENGTH = 200;
 
 /**
@@ -34,7 +36,7 @@ export async function caseList({ api, path, project }, subject, figures, { label
     const { support, votes, comments } = peoplesAnswers(project, subject, details[index], label);
     const tally = votes > 1 && ` (${t("judge.cases.votes", { support, votes })})`;
     return [
-      [link, " ", said(excerpt(gistOf(project.form, chunk) ?? "", 120))],
+      [link, " ", said(excerpt(gistOf(project.form, chunk) ?? "", 120)), replies(project.form, chunk)],
       statement([speaker(t("judge.judge")), answerName(subject, verdict)], prediction?.reason ?? ""),
       statement([speaker(t("judge.people")), answerName(subject, label), tally], ...comments.map((text) => excerpt(text, MAX_COMMENT_LENGTH))),
     ];
@@ -44,6 +46,23 @@ export async function caseList({ api, path, project }, subject, figures, { label
   const list = table(t("judge.cases"), headers, /** @type {any} */ (rows));
   list.classList.add("cases");
   return tightStack(list, element("a", { class: "note", href: pageURL(project, "tasks", filter) }, t("judge.cases.all", { count })));
+}
+
+/**
+ * What was graded besides the request: the last reply of a chat, and the form's other texts.
+ *
+ * @type {(form: import("../../fields/values.js").Form, chunk: {fields?: Record<string, any>}) => HTMLElement[]}
+ */
+function replies(form, { fields }) {
+  const texts = form.fields.filter((field) => !holdsFiles(field)).flatMap((field) => {
+    const values = [fields?.[field.name]].flat();
+    const isFirst = field === form.fields[0];
+    const shown = field.type === "chat" ? [values.findLast((turn) => turn?.role === "assistant" && textOf(turn))] : isFirst ? [] : values;
+    const text = shown.map(textOf).filter(Boolean).join(" · ");
+    return text ? [{ title: isFirst ? t("judge.cases.last-reply") : fieldTitle(form, field.name), text }] : [];
+  });
+  return texts.slice(-MAX_REPLIES).map(({ title, text }) =>
+    element("p", {}, element("bdi", { class: "muted" }, title), ": ", said(excerpt(text, MAX_REPLY_LENGTH))));
 }
 
 /** @param {string} name shown where the table is too narrow for its headers */

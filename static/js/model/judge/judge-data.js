@@ -32,8 +32,9 @@ export class JudgeData {
   constructor(page) {
     this.#page = page;
     this.#storageKey = `quorum.judge.${page.project.id}`;
-    // A chosen model is not kept, so that a visit starts with the judge in use.
-    this.choices = { ...JSON.parse(localStorage.getItem(this.#storageKey) ?? "{}"), model: "" };
+    // A chosen model is not kept, so that a visit starts with the judge that its link names, or the one in use.
+    const model = new URLSearchParams(location.search).get("judge") ?? "";
+    this.choices = { ...JSON.parse(localStorage.getItem(this.#storageKey) ?? "{}"), model };
   }
 
   /** @type {(name: string, value: string) => void} */
@@ -78,12 +79,14 @@ export class JudgeData {
 
   /**
    * A version that is not in use gets no new verdicts, so its figures are loaded again only when the labels change.
+   * After a fair test of the shown version, the others are counted on that test's tasks too.
    *
    * @type {(version: {model: string, is_in_use: boolean}, shown: any) => Promise<any>}
    */
-  async #figuresOfVersion({ model, is_in_use: isInUse }, { question, compared, matched }) {
-    const key = JSON.stringify([model, question, compared, matched]);
-    if (isInUse || !this.#earlierFigures.has(key)) this.#earlierFigures.set(key, await this.#figures({ model, question }));
+  async #figuresOfVersion({ model, is_in_use: isInUse }, shown) {
+    const query = { model, question: shown.question, ...(shown.uses_newer_labels && { shared_with: shown.model }) };
+    const key = JSON.stringify([query, shown.compared, shown.matched]);
+    if (isInUse || !this.#earlierFigures.has(key)) this.#earlierFigures.set(key, await this.#figures(query));
     return this.#earlierFigures.get(key);
   }
 

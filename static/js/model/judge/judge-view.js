@@ -67,16 +67,16 @@ export class JudgeView {
     const mayGrade = isIdle && (isOutdated || inUse?.model === figures.model);
     const state = [figures, subject.answer];
     renderIfChanged(byId("judge-choices"), [judged.models, figures.model, figures.question, subject.answer], () => this.#pickers(judged, subject));
-    renderIfChanged(byId("judge-summary"), [state, sample, counts, mayGrade, isOutdated, isWaiting, project.dispatch.prefill], () =>
-      isWaiting ? [] : summaryParts({ project, subject, figures, sample, counts, actions, mayGrade, isOutdated }));
+    renderIfChanged(byId("judge-summary"), [state, sample, counts, mayGrade, isOutdated, isWaiting, judge, project.dispatch.prefill], () =>
+      isWaiting ? [] : summaryParts({ project, subject, figures, sample, counts, actions, judge: isConnected ? judge : null, mayGrade, isOutdated }));
     if (isWaiting) this.#table.element.hidden = true;
     else this.#table.show(subject, figures);
     renderIfChanged(byId("judge-comparisons"), [state, column, isWaiting], () => isWaiting ? [] : [
       column !== "" && sliceSection(project, subject, figures, column, this.#picker("column", figures.slice_columns.map(named), column)),
       figures.agreement?.tasks > 0 && agreementSection(subject, figures),
     ]);
-    renderIfChanged(byId("judge-versions"), [versions, subject.answer, judge, figures.tasks], () =>
-      versions.length > 0 && versionSection({ subject, figures, versions, judge, actions }));
+    renderIfChanged(byId("judge-versions"), [versions, subject.answer, judge, figures.tasks, counts.settled], () =>
+      versions.length > 0 && versionSection({ subject, figures, versions, counts, judge, actions }));
     const tip = figures.basis === "sample" ? helpTip(t("takeover.likely"), t("judge.likely")) : null;
     return { sentences: figureHeadline(subject, figures), tip };
   }

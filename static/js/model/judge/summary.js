@@ -1,17 +1,20 @@
 // What stands below a judge's headline: its range, what the figure rests on, and what to do next.
 
 import { largeRangeChart } from "../../charts/range-chart.js";
-import { element, tightStack } from "../../dom.js";
+import { actionButton, element, tightStack } from "../../dom.js";
 import { pageURL } from "../../frame/project-nav.js";
+import { formatPercent } from "../../i18n/format.js";
 import { t } from "../../i18n/messages.js";
 import { noticeBox } from "../../ui/notice.js";
 import { busyButton } from "../../ui/row-action.js";
 import { line } from "../../ui/section.js";
 import { gapList } from "../sample-gaps.js";
 import { FOR_SAMPLE, labelingLinks } from "../test-steps.js";
+import { excessiveShare } from "./bad-rows.js";
 import { basisText } from "./basis.js";
 import { needsNewSample } from "./judge-standing.js";
 import { MAX_SHARE, MIN_LABELS, plannedSample } from "./sample-plan.js";
+import { changeInstructions } from "./versions.js";
 
 /**
  * @typedef {object} Summary
@@ -21,6 +24,7 @@ import { MAX_SHARE, MIN_LABELS, plannedSample } from "./sample-plan.js";
  * @property {any} sample that of `GET …/sample`, or null
  * @property {import("../takeover.js").TaskCounts} counts
  * @property {import("./judge-actions.js").JudgeActions | null} actions null if the user may only look
+ * @property {any} judge the connected chat model if the figures are one of its versions', or null
  * @property {boolean} mayGrade whether the figures are the connected judge's, and no run is unfinished
  * @property {boolean} isOutdated whether the judge's instructions have changed since its last run
  */
@@ -33,7 +37,7 @@ export function summaryParts(summary) {
   const { project, subject, figures, sample } = summary;
   const figure = subject.figureOf(figures);
   const hasChart = figure.corrected.value !== null || figure.judge !== null;
-  const lines = [keepLine, gradingLine, labelingLine].map((build) => build(summary)).filter(Boolean);
+  const lines = [improvingLine, keepLine, gradingLine, labelingLine].map((build) => build(summary)).filter(Boolean);
   const basis = tightStack(
     hasChart && largeRangeChart(figure, subject.limits, (value) => subject.format(value)),
     element("p", { class: "caption" }, basisText(summary)),
@@ -48,13 +52,16 @@ export function summaryParts(summary) {
 }
 
 /** @param {Summary} summary */
-function flatteryNotice({ figures: { flatters, fair_test: test }, subject, sample, counts, actions }) {
+function flatteryNotice({ figures, subject, sample, counts, actions }) {
+  const { flatters, fair_test: test } = figures;
   if (!flatters) return null;
+  // A figure from people's labels alone is right, however the judge came about.
+  const title = t(figures.basis === "sample" && figures.uses_judge ? "judge.flatters" : "judge.flatters.table");
   const isDrawn = sample?.is_complete === false;
   const remedy = isDrawn ? "drawn" : test ? "draw" : "add";
   const draw = remedy === "draw" && actions &&
     busyButton("button small", t("judge.fair.label", { count: test.labels }), () => actions.enlargeSample(sample, test.share));
-  const text = element("p", {}, element("b", {}, t("judge.flatters")), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
+  const text = element("p", {}, element("b", {}, title), " ", t("judge.flatters.why"), " ", t(`judge.flatters.${remedy}`));
   const plan = plannedSample(counts);
   const replace = remedy === "add" && sample && plan && plan.tasks - plan.labeled >= MIN_LABELS && actions &&
     busyButton("button small", t("judge.draw-new"), () => actions.replaceSample(subject, counts));
@@ -67,24 +74,44 @@ function prefillNotice({ project, actions }) {
   return project.dispatch.prefill && noticeBox("", null, element("p", {}, t("judge.prefill")), hide);
 }
 
-/** @param {Summary} summary */
-function keepLine({ project, subject, figures, sample }) {
+/** @type {(summary: Summary) => any} what an export of the chosen answer would hold, or null if none is offered */
+function keptTasks({ subject, figures }) {
   const kept = figures.kept.find((/** @type {any} */ { answer }) => answer === subject.answer);
-  if (figures.basis === null || subject.kind === "comparison" || !(kept?.rows > 0)) return null;
+  return figures.basis !== null && subject.kind !== "comparison" && kept?.rows > 0 ? kept : null;
+}
+
+/** @param {Summary} summary */
+function improvingLine(summary) {
+  const { sample, judge, actions } = summary;
+  const kept = keptTasks(summary);
+  const share = kept && excessiveShare(kept.bad, kept.rows);
+  if (share === null) return null;
+  const className = sample?.is_complete === false ? "button small" : "button small primary";
+  const button = judge && actions && actionButton(className, t("judge.improve"), () => changeInstructions(judge.prompt, summary));
+  const title = element("span", { class: "verdict warn" }, t("judge.improve.title"));
+  return line(title, t("judge.improve.why", { share: formatPercent(share) }), button);
+}
+
+/** @param {Summary} summary */
+function keepLine(summary) {
+  const { project, subject, figures, sample } = summary;
+  const kept = keptTasks(summary);
+  if (kept === null) return null;
   const href = pageURL(project, "export", { keep: `${figures.question}=${kept.answer}`, judge: figures.model });
   const risk = kept.max_bad === null ? t("judge.keep.unbounded") : figures.basis === "all_labeled" ? t("judge.keep.by-people") : riskOf(kept, subject);
   const waiting = sample ? sample.open + sample.contested : 0;
+  const isMainStep = waiting === 0 && excessiveShare(kept.bad, kept.rows) === null;
   return line(
     t("judge.keep", { tasks: subject.counted(kept.rows), name: subject.name }),
     waiting > 0 ? `${risk} ${t("judge.keep.waiting", { count: waiting })}` : risk,
-    element("a", { class: waiting > 0 ? "button small" : "button small primary", href }, t("judge.keep.export")),
+    element("a", { class: isMainStep ? "button small primary" : "button small", href }, t("judge.keep.export")),
   );
 }
 
 /** @type {(kept: any, subject: Summary["subject"]) => string} */
-function riskOf({ answer, bad, max_bad: max, good_left_out: missed }, { goodAnswer }) {
+function riskOf({ answer, rows, bad, max_bad: max, good_left_out: missed }, { goodAnswer }) {
   const kind = answer === goodAnswer ? "bad" : "wrong";
-  const wrong = t(bad === 0 ? `judge.keep.${kind}.none` : `judge.keep.${kind}`, { bad, max });
+  const wrong = t(bad === 0 ? `judge.keep.${kind}.none` : `judge.keep.${kind}`, { bad, max, share: formatPercent(bad / rows) });
   return missed > 0 ? `${wrong} ${t("judge.keep.missed", { missed })}` : wrong;
 }
 
