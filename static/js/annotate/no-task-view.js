@@ -79,6 +79,8 @@ export class NoTaskView {
    * @param {number} open
    */
   async #hasSeenAnswers(open) {
+    // The tasks may be the user's own uploads instead.
+    if (!this.#project.dispatch.own_uploads) return false;
     const path = `/projects/${this.#project.id}`;
     const paths = [`task-search/counts?annotator=${this.#user.id}`, "task-search/counts?skipped=true", "allocations"];
     const responses = await Promise.all(paths.map((each) => this.#api.get(`${path}/${each}`))).catch(() => null);
