@@ -144,7 +144,7 @@ function questionText(project, question, values, { fields }) {
 
 /** A whole answer for a narrow cell, which a question's title would fill. Answers about the whole task come first. */
 function briefText(project, answer, chunk) {
-  const questions = votedQuestions(project).toSorted((a, b) => Number(Boolean(a.each)) - Number(Boolean(b.each)));
+  const questions = votedQuestions(project).sort((a, b) => Number(Boolean(a.each)) - Number(Boolean(b.each)));
   if (questions.length === 0) return shortText(project, answer, chunk);
   const values = readValues(project.form, answer);
   return questions.map((question) => questionText(project, question, values, chunk)).filter(Boolean).join(" · ");

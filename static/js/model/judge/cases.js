@@ -57,7 +57,7 @@ function replies(form, { fields }) {
   const texts = form.fields.filter((field) => !holdsFiles(field)).flatMap((field) => {
     const values = [fields?.[field.name]].flat();
     const isFirst = field === form.fields[0];
-    const shown = field.type === "chat" ? [values.findLast((turn) => turn?.role === "assistant" && textOf(turn))] : isFirst ? [] : values;
+    const shown = field.type === "chat" ? values.filter((turn) => turn?.role === "assistant" && textOf(turn)).slice(-1) : isFirst ? [] : values;
     const text = shown.map(textOf).filter(Boolean).join(" · ");
     return text ? [{ title: isFirst ? t("judge.cases.last-reply") : fieldTitle(form, field.name), text }] : [];
   });

@@ -54,7 +54,7 @@ function matchesOf({ figures }) {
 
 /** @type {(state: Versions) => HTMLElement | null} null if the counts need no explanation */
 function comparisonHint({ figures: shown, versions }) {
-  const measured = versions.filter((version) => matchesOf(version)?.compared > 0);
+  const measured = versions.filter((version) => matchesOf(version)?.compared);
   const tasksOf = (/** @type {any} */ version) => {
     const matches = matchesOf(version);
     return `${matches?.compared} ${matches !== version.figures || version.figures.uses_newer_labels}`;
