@@ -41,10 +41,11 @@ struct ModelReadme {
 
         ## faster-whisper
 
-        Convert the model once. That writes the folder `faster-whisper-model`.
+        Convert the model once. That writes the folder `faster-whisper-model`. faster-whisper 1.2 cannot open
+        recordings with version 19 of the package `av`.
 
         ```sh
-        pip install faster-whisper torch transformers
+        pip install faster-whisper "av<19" torch transformers
         ct2-transformers-converter --model . --output_dir faster-whisper-model --copy_files tokenizer.json preprocessor_config.json
         ```
 
