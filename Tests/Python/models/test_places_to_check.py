@@ -282,8 +282,8 @@ def test_implausible_suggestion_has_the_score_zero(tmp_path, database):
         for project in (connected, imported):
             [task] = desk(site, project)
             assert task["suggestion"] == LOOP
-            [prediction] = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks/{task['id']}")["predictions"]
-            assert prediction["score"] == 0
+            [measured] = site.lead.call("GET", f"/api/v1/projects/{project['id']}/quality")["models"]
+            assert measured["days"][0]["mean_score"] == 0
 
 
 def test_project_transcribes_a_song_on_request(tmp_path, database):

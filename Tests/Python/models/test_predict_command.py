@@ -75,7 +75,7 @@ def drafts(site, project) -> list[str | None]:
 
 def test_transcripts_reach_the_right_tasks_however_the_project_cut_the_recording(site_on_each_database, predict, tones):
     site = site_on_each_database
-    done = predict.run(tones)
+    done = predict.run(tones, "--all-chunks")
     assert done.returncode == 0 and "0 empty, 0 failed\nUsage in total: 1 request, 10.8 s of audio" in done.stdout
     assert len(predict.rows) == 1
     assert sorted(path.name for path in tones.parent.iterdir()) == [
@@ -334,7 +334,7 @@ def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, to
         return {"results": results}
 
     predict.server.respond = respond
-    assert predict(tones, "--api=label-studio")["model"] == "tiny@3"
+    assert predict(tones, "--api=label-studio", "--all-chunks")["model"] == "tiny@3"
     assert [row["label"] for row in predict.rows] == [f"{row['end'] - row['start']:.2f}" for row in predict.rows]
     assert refusals == [404] * len(predict.rows)
 
