@@ -367,7 +367,7 @@ def test_judge(tmp_path, new_page, has_server):
         expect(page.locator(".cases")).to_be_visible()
         tutorial.picture(page, "judge-figure", height=660)
         tutorial.press(page, "Export them")
-        expect(page.get_by_text("of the judge’s rows are bad")).to_be_visible()
+        expect(page.locator("#card-remarks")).to_contain_text("%) are bad")
         download(tutorial, page, "Check and export")
         page.close()
     tutorial.run_all()
