@@ -10,7 +10,7 @@ import pytest
 from support.containers import contained_program
 from support.erasure import deployment
 from support.histories import speech_stand_in
-from support.media_files import delayed, matroska, speech
+from support.media_files import matroska, speech
 from support.program import quorum_binary
 from support.recordings import recording
 
@@ -42,7 +42,7 @@ def folder(tmp_path) -> Path:
 def test_a_folder_loads_the_model_once_and_passes_on_each_files_warnings(folder):
     talk = speech("agent-pass")
     matroska(folder / "talks/b.mkv", 0 * talk, talk)
-    matroska(folder / "talks/c.mkv", talk, options=delayed("gte(T,2)*8"))
+    matroska(folder / "talks/c.mkv", talk, delay="gte(T,2)*8")
     starts, warnings = caption(folder, quorum_binary())
     assert len(starts) == 1 and len(list(folder.glob("talks/*.srt"))) == 3
     assert "b.mkv: it has 2 audio streams" in warnings and "c.mkv: the timeline jumps ahead by 8" in warnings

@@ -23,24 +23,21 @@ def silence(seconds: float) -> numpy.ndarray:
     return numpy.zeros(round(seconds * RATE), "int16")
 
 
-def matroska(path: Path, *streams: numpy.ndarray, options=()) -> Path:
-    """Writes each array as a lossless stream, in packets of 20 ms."""
+def matroska(path: Path, *streams: numpy.ndarray, delay: str = "0", options=()) -> Path:
+    """Writes each array as a lossless stream in packets of 20 ms, which are late by `delay` seconds at the time `T`."""
     inputs, maps = [], []
     for index, samples in enumerate(streams):
         source = path.parent / f".{index}.wav"
         soundfile.write(source, samples, RATE)
         inputs += ["-i", source]
         maps += ["-map", str(index)]
-    encoding = ["-c:a", "flac", "-frame_size", str(RATE // 50)]
+    # The millisecond keeps rounding from moving a step by a packet.
+    times = f"asetpts='PTS+({delay.replace('T', '(T+0.001)')})/TB'"
+    encoding = ["-af", f"asetnsamples={RATE // 50}:p=0,{times}", "-c:a", "pcm_s16le"]
     subprocess.run(["ffmpeg", "-v", "error", *inputs, *maps, *encoding, *options, path], check=True)
     for index in range(len(streams)):
         (path.parent / f".{index}.wav").unlink()
     return path
-
-
-def delayed(seconds: str) -> list[str]:
-    """The options that delay each packet by an expression in `T`, the packet's own time."""
-    return ["-bsf:a", "setts=ts=TS+(" + seconds.replace("T", "(TS*TB+0.001)").replace(",", "\\,") + ")/TB"]
 
 
 def cut(source: Path, *options: str, out: str = "chunks") -> tuple[dict, list[dict]]:
