@@ -26,7 +26,9 @@ struct SpeechMeter {
             let step = duration / Double(Self.excerptCount)
             let starts = (0..<Self.excerptCount).map { (Double($0) + 0.5) * step - Self.excerptSeconds / 2 }
             let (speech, total) = try listen(to: file, at: starts)
-            return Reading(seconds: total > 0 ? speech / total * duration : 0, isEstimate: true)
+            // An excerpt after the stream's end has no audio, but still stands for its part of the file.
+            let sampled = max(total, Double(Self.excerptCount) * Self.excerptSeconds)
+            return Reading(seconds: speech / sampled * duration, isEstimate: true)
         } catch  where error.code == .undecodable {
             return Reading(seconds: 0, isEstimate: false)
         }

@@ -62,6 +62,11 @@ def test_the_speech_of_a_long_file_is_estimated_from_all_parts(tmp_path):
     assert 120 < report["tracks"][1]["speech_seconds"] < 185
 
 
+def test_a_stream_that_ends_early_is_not_overestimated(tmp_path):
+    report, _ = cut(matroska(tmp_path / "a.mkv", silence(360), numpy.resize(TALK, 90 * RATE)), "--stream=0")
+    assert 55 < report["tracks"][1]["speech_seconds"] < 120
+
+
 def test_predict_takes_the_speech_unless_a_stream_is_named(tmp_path):
     source = matroska(tmp_path / "a.mkv", SILENCE, speech("agent-pass"))
     with ModelServer(lambda _: {"text": "Please enter your password followed by the pound key."}) as server:
