@@ -202,13 +202,14 @@ CHILD_FAULT = r"""
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 enum { MAX_VARIABLES = 1024 };
 
 static typeof(execve) *next_execve;
 static typeof(posix_spawn) *next_spawn;
-static int is_job;
+static int is_job, is_series;
 
 static void read_start(const char *path, char *text, size_t capacity) {
     int file = open(path, O_RDONLY);
@@ -218,17 +219,12 @@ static void read_start(const char *path, char *text, size_t capacity) {
 }
 
 /* The file CONTROL has the fault, the command and perhaps its step. A job has its step in its file of arguments. */
-__attribute__((constructor)) static void start(int count, char **words) {
-    next_execve = dlsym(RTLD_NEXT, "execve");
-    next_spawn = dlsym(RTLD_NEXT, "posix_spawn");
-    is_job = getenv("QUORUM_PARENT") != NULL;
-    if (!is_job || count != 3 || !strchr(words[2], '=')) return;
-    const char *arguments = strchr(words[2], '=') + 1;
+static void inject(const char *job, const char *arguments) {
     char text[64], fault[32] = "", command[32] = "", step[32] = "";
     read_start(CONTROL, text, sizeof text);
     sscanf(text, "%31s %31s %31s", fault, command, step);
     read_start(arguments, text, sizeof text);
-    if (!strcmp(fault, "none") || strcmp(words[1], command) || strncmp(text + 2, step, strlen(step))) return;
+    if (!strcmp(fault, "none") || strcmp(job, command) || strncmp(text + 2, step, strlen(step))) return;
     if (!strcmp(fault, "crash")) {
         setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
         /* Swift's handler would return, and expect the fault to recur. */
@@ -244,6 +240,22 @@ __attribute__((constructor)) static void start(int count, char **words) {
     int filler = open(path, O_WRONLY | O_CREAT | O_APPEND, 0600);
     while (write(filler, block, sizeof block) > 0) {}
     close(filler);
+}
+
+__attribute__((constructor)) static void start(int count, char **words) {
+    next_execve = dlsym(RTLD_NEXT, "execve");
+    next_spawn = dlsym(RTLD_NEXT, "posix_spawn");
+    is_job = getenv("QUORUM_PARENT") != NULL;
+    is_series = is_job && count == 2 && !strcmp(words[1], "predict-series");
+    if (is_job && count == 3 && strchr(words[2], '=')) inject(words[1], strchr(words[2], '=') + 1);
+}
+
+/* A job of a series begins when its file of errors, which is beside its arguments, becomes standard error. */
+int dup2(int from, int to) {
+    int result = syscall(SYS_dup3, from, to, 0);
+    static char errors[4096];
+    if (is_series && to == 2 && realpath("/proc/self/fd/2", errors)) inject("predict", errors);
+    return from == to ? to : result;
 }
 
 /* A server gives its jobs an environment of their own. It starts them with either of the two functions below. */

@@ -41,7 +41,7 @@ LAWS_OF_REPLIES = [
     rounds.settled_questions_are_not_asked_again, side_effects.labels_keep_their_standing,
     side_effects.respelling_keeps_who_was_right, side_effects.snapshots_are_no_parents,
     side_effects.only_listed_versions_start_retention, files.captions_and_models_go_only_when_named,
-    files.captions_have_the_labels_of_their_tasks, judges.reasons_are_hidden,
+    files.captions_have_the_labels_of_their_tasks, files.recordings_stay_only_when_chosen, judges.reasons_are_hidden,
 ]
 LAWS_OF_STATE = [
     records.only_erasure_removes_tasks, records.votes_are_the_acknowledged_answers, records.uncounted_answers_are_kept,
@@ -184,6 +184,7 @@ class History:
             time.sleep(0.02)
         self.call(self.admin, "get_counts")
         files.due_exports_are_deleted(self)
+        files.due_recordings_are_released(self)
 
     def restart(self) -> None:
         self.journal.append("the server restarts")

@@ -51,6 +51,9 @@ QUERIES = TASK_PARTS | {
     "captions": """
         SELECT j.id, j.state, j.failure, x.cues, x.source FROM caption_file x JOIN job j ON j.id = x.job
         WHERE j.project = :project ORDER BY j.id""",
+    "caption_recordings": """
+        SELECT j.id, j.state, j.finished_at, x.sha256 FROM caption_file x JOIN job j ON j.id = x.job
+        WHERE j.project = :project AND x.sha256 IS NOT NULL AND j.state NOT IN ('queued', 'running') ORDER BY j.id""",
     "trainings": """
         SELECT j.id, j.state, j.failure, x.removed FROM training x JOIN job j ON j.id = x.job
         WHERE j.project = :project ORDER BY j.id""",
@@ -96,6 +99,8 @@ class Snapshot:
         self.roles = {row.account: row.role for row in self.rows["members"]}
         self.paused = {row.annotator for row in self.rows["pauses"]}
         self.captions = {row.id: row for row in self.rows["captions"]}
+        self.caption_recordings = {row.id: row for row in self.rows["caption_recordings"]}
+        self.media_days = next((row.media_days for row in self.rows["retention"]), None)
         self.models = {row.id for row in self.rows["trainings"] if row.state == "done" and not row.removed}
         self.export_days = next((row.export_days for row in self.rows["export_retention"]), None)
 

@@ -19,6 +19,9 @@ class Caption:
     content: bytes = field(repr=False)
     group: str | None
     uploaded_at: float
+    keeps_recording: bool = False
+    # Retention was due at some time, or a source has taken the recording over.
+    may_lack_recording: bool = False
     # The source that it has become, while that exists.
     source: int | None = None
 
@@ -63,6 +66,8 @@ class Stored:
     # By job. What is deleted or erased leaves these two.
     captions: dict[int, Caption] = field(default_factory=dict)
     models: dict[int, TrainedModel] = field(default_factory=dict)
+    # The SHA-256 of every file that was uploaded for captions.
+    captioned_files: set[str] = field(default_factory=set)
     # By version and name.
     exports: dict[tuple[str, str], StoredExport] = field(default_factory=dict)
     # The jobs whose export a manager or the retention rule has deleted.

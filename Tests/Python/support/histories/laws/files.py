@@ -30,7 +30,9 @@ def captions_and_models_go_only_when_named(event: Event, model: Model) -> None:
     stored, reply = model.stored, event.reply.json
     if event.succeeded("caption_file"):
         stored.captions[reply["id"]] = Caption(
-            event.person.id, event.parameters["filename"], event.body, event.parameters.get("group"), event.time)
+            event.person.id, event.parameters["filename"], event.body, event.parameters.get("group"), event.time,
+            event.parameters.get("keep_recording") == "true")
+        stored.captioned_files.add(stored.captions[reply["id"]].sha256)
     elif event.succeeded("correct_captions"):
         stored.captions[reply["id"]].source = reply["source"]
     elif event.succeeded("delete_captions"):
@@ -64,6 +66,19 @@ def captions_have_the_labels_of_their_tasks(event: Event, model: Model) -> None:
             assert event.person.id in {row.account for row in task.readers}, f"task {task.id} was seen unnoticed"
 
 
+def recordings_stay_only_when_chosen(event: Event, model: Model) -> None:
+    """A kept recording stays with its finished captions, until retention is due or it becomes a source."""
+    for job, caption in model.stored.captions.items():
+        is_due = any(_is_due(caption.uploaded_at, each.media_days, event.time) for each in (event.before, event.after))
+        is_handed_over = event.succeeded("correct_captions") and event.parameters["job"] == job
+        caption.may_lack_recording |= is_due or is_handed_over
+        is_wanted = caption.keeps_recording and event.after.captions[job].state == "done"
+        if row := event.after.caption_recordings.get(job):
+            assert is_wanted and row.sha256 == caption.sha256, f"{row} is kept for {caption}"
+        else:
+            assert not is_wanted or caption.may_lack_recording, f"the recording of {caption} is lost"
+
+
 def check_rows(stored: Stored, state: Snapshot, now: float) -> None:
     """The record forgets captions that have expired, and models whose data is erased or has expired."""
     stored.captions = {
@@ -90,6 +105,35 @@ def check_model_files(history, stored: Stored, state: Snapshot) -> None:
         assert found[job] == model.files != {}, f"model {job} has {found[job]} instead of {model.files}"
     ended = {row.id for row in state.rows["trainings"] if row.state == "done"}
     assert not (left := [job for job in ended - state.models if found[job]]), f"the removed models {left} have files"
+
+
+def check_caption_recordings(history) -> None:
+    """A file that was uploaded for captions is stored for as long as captions or a source need it, and no longer."""
+
+    def is_stored(sha256: str) -> bool:
+        return (history.data / "blobs" / sha256[:2] / sha256).exists()
+
+    def hashes(query: str) -> set[str]:
+        return {row.sha256 for row in history.deployment.database.read({"rows": query}, history.project)["rows"]}
+
+    uploads, kept = history.model.stored.captioned_files, "SELECT sha256 FROM caption_file"
+    missing = {sha256 for sha256 in uploads if not is_stored(sha256)}
+    assert not (lost := missing & hashes(kept)), f"the kept recordings {lost} are missing"
+    unneeded = uploads - missing - hashes(f"{kept} UNION SELECT sha256 FROM source")
+    wait_for(lambda: not any(map(is_stored, unneeded)), f"{unneeded} to be deleted")
+
+
+def due_recordings_are_released(history) -> None:
+    """Waits for that. The clock has just been put forward, which wakes the worker."""
+    now = history.clock.now
+
+    def due() -> list[int]:
+        state = Snapshot(history.deployment.database, history.project)
+        rows = state.caption_recordings.values()
+        return [row.id for row in rows if _is_due(row.finished_at / 1000 + 60, state.media_days, now)]
+
+    if history.state.caption_recordings:
+        wait_for(lambda: not due(), "retention to release the kept recordings")
 
 
 def export_inputs(history, version: str) -> tuple:
@@ -204,5 +248,6 @@ def stored_files_verify(deployment) -> dict:
 
 def check_files(history) -> None:
     check_model_files(history, history.model.stored, history.state)
+    check_caption_recordings(history)
     exports_stay_until_deleted(history)
     every_file_is_declared(history.data)

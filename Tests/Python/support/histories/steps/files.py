@@ -18,6 +18,8 @@ EXPORTS = [
 
 
 def upload_for_captions(history: History, filename: str, content: bytes, **options) -> int:
+    """A history's recordings are tones, which a model gets only on request."""
+    options = {"all_chunks": "true", "keep_recording": history.pick(["true", "false"])} | options
     return history.get(history.member(*MANAGERS), "caption_file", content, filename=filename, **options)["id"]
 
 
@@ -34,6 +36,9 @@ def caption_file(history: History):
     job = upload_for_captions(history, f"{name}.mp4", sources.recording(sound), **options)
     assert history.state.captions[job].state == "done", history.state.captions[job]
     assert b"heard" in history.call(history.admin, "download_captions", job=job).content
+    if history.chance(0.3):
+        lines = history.call(history.admin, "download_captions", job=job, max_line_length=10).content.splitlines()
+        assert all(len(line) <= 10 or b"-->" in line for line in lines) and len(lines) > 3, lines
 
 
 @step(0.3, "caption_file")
@@ -68,6 +73,7 @@ def delete_captions(history: History):
     job = history.pick(history.state.captions)
     if history.call(history.member(*MANAGERS), "delete_captions", job=job).ok:
         assert history.call(history.admin, "download_captions", job=job).status == 404
+        files.check_caption_recordings(history)
 
 
 def train(history: History, is_cancelled: bool = False) -> int:
