@@ -62,6 +62,7 @@ class _ConnectModelRequestRequired(TypedDict):
 
 
 class ConnectModelRequest(_ConnectModelRequestRequired, total=False):
+    all_chunks: bool | None
     automatic: bool | None
     key: str | None
     key_variable: str | None
@@ -120,6 +121,7 @@ class _TryModelRequestRequired(TypedDict):
 
 
 class TryModelRequest(_TryModelRequestRequired, total=False):
+    all_chunks: bool | None
     automatic: bool | None
     key: str | None
     key_variable: str | None
@@ -203,14 +205,23 @@ class ModelsAPI(Resource):
         return self._transport.stream("GET", f"/api/v1/model-audio/{task}/{quote(file)}", query={"token": token})
 
     def download_caption_archive(
-        self, project: int, *, format: Literal["srt", "vtt", "txt"] | None = None
+        self,
+        project: int,
+        *,
+        format: Literal["srt", "vtt", "txt"] | None = None,
+        max_line_length: int | None = None,
+        max_lines: int | None = None,
     ) -> Iterator[bytes]:
         """Download all finished captions as a zip archive.
 
         `GET /api/v1/projects/{project}/caption-archive`
         Project members with one of these roles: manager, owner. API tokens need the scope read.
         """
-        return self._transport.stream("GET", f"/api/v1/projects/{project}/caption-archive", query={"format": format})
+        return self._transport.stream(
+            "GET",
+            f"/api/v1/projects/{project}/caption-archive",
+            query={"format": format, "max_line_length": max_line_length, "max_lines": max_lines},
+        )
 
     def list_captions(self, project: int) -> ListCaptionsResponse:
         """List the files that were uploaded for captions, oldest first.
@@ -232,6 +243,9 @@ class ModelsAPI(Resource):
         group: str | None = None,
         licence: str | None = None,
         consent: str | None = None,
+        track: int | None = None,
+        keep_recording: Literal["true", "false"] | None = None,
+        all_chunks: Literal["true", "false"] | None = None,
     ) -> CaptionFile:
         """Upload a recording or video, and start a job that writes its captions.
 
@@ -249,6 +263,9 @@ class ModelsAPI(Resource):
                 "group": group,
                 "licence": licence,
                 "consent": consent,
+                "track": track,
+                "keep_recording": keep_recording,
+                "all_chunks": all_chunks,
             },
             headers={"Content-Type": "application/octet-stream"},
         )
@@ -263,7 +280,13 @@ class ModelsAPI(Resource):
         return self._transport.request("DELETE", f"/api/v1/projects/{project}/captions/{job}").headers
 
     def download_captions(
-        self, project: int, job: int, *, format: Literal["srt", "vtt", "txt"] | None = None
+        self,
+        project: int,
+        job: int,
+        *,
+        format: Literal["srt", "vtt", "txt"] | None = None,
+        max_line_length: int | None = None,
+        max_lines: int | None = None,
     ) -> Iterator[bytes]:
         """Download a file's captions under its own name.
 
@@ -271,8 +294,35 @@ class ModelsAPI(Resource):
         Project members with one of these roles: manager, owner. API tokens need the scope read.
         """
         return self._transport.stream(
-            "GET", f"/api/v1/projects/{project}/captions/{job}/file", query={"format": format}
+            "GET",
+            f"/api/v1/projects/{project}/captions/{job}/file",
+            query={"format": format, "max_line_length": max_line_length, "max_lines": max_lines},
         )
+
+    def correct_captions(
+        self,
+        project: int,
+        job: int,
+        body: bytes | BinaryIO,
+        *,
+        language: str | None = None,
+        group: str | None = None,
+        licence: str | None = None,
+        consent: str | None = None,
+    ) -> CaptionFile:
+        """Turn a captioned file into tasks that start from its captions; send the file unless it was kept.
+
+        `POST /api/v1/projects/{project}/captions/{job}/tasks`
+        Project members with one of these roles: manager, owner. API tokens need the scope manage.
+        """
+        response = self._transport.request(
+            "POST",
+            f"/api/v1/projects/{project}/captions/{job}/tasks",
+            body,
+            query={"language": language, "group": group, "licence": licence, "consent": consent},
+            headers={"Content-Type": "application/octet-stream"},
+        )
+        return cast(CaptionFile, response.body)
 
     def get_classifier(self, project: int) -> ClassifierStatus:
         """Get the built-in model and its learning curve.
@@ -344,7 +394,13 @@ class ModelsAPI(Resource):
         return cast(ListModelFailuresResponse, response.body)
 
     def get_model_figures(
-        self, project: int, *, model: str | None = None, question: str | None = None, slice: str | None = None
+        self,
+        project: int,
+        *,
+        model: str | None = None,
+        question: str | None = None,
+        slice: str | None = None,
+        shared_with: str | None = None,
     ) -> QuestionFigures:
         """Get a judge's pass rate, mean rating or win rate, corrected by the random sample.
 
@@ -354,7 +410,7 @@ class ModelsAPI(Resource):
         response = self._transport.request(
             "GET",
             f"/api/v1/projects/{project}/model/figures",
-            query={"model": model, "question": question, "slice": slice},
+            query={"model": model, "question": question, "slice": slice, "shared_with": shared_with},
         )
         return cast(QuestionFigures, response.body)
 
@@ -553,7 +609,7 @@ class ModelsAPI(Resource):
         return cast(Training, response.body)
 
     def download_trained_model(self, project: int, job: int) -> Iterator[bytes]:
-        """Download a trained model as a zip archive.
+        """Download a trained model as a zip archive, with instructions for other programs.
 
         `GET /api/v1/projects/{project}/trainings/{job}/model`
         Project members with one of these roles: manager, owner. API tokens need the scope read.

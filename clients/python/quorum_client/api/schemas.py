@@ -97,6 +97,7 @@ ModelProblemCode = Literal[
 ModelRunScope = Literal["waiting", "labeled", "all"]
 ModelTimeBasis = Literal["holdout", "no_draft", "all"]
 TaskState = Literal["open", "settled", "contested", "discarded"]
+PlaceToCheckKind = Literal["repeats", "too_many_words", "missing_words"]
 ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans", "form", "segments", "ranking", "relations"]
 ProjectKind = Literal[
     "transcription",
@@ -290,6 +291,13 @@ class Assignment(TypedDict):
     expires_at: str
 
 
+class AudioTrack(TypedDict):
+    index: int
+    language: str | None
+    speech_seconds: float
+    title: str | None
+
+
 class AuditEvent(TypedDict):
     action: str
     actor: int | None
@@ -401,18 +409,37 @@ class Job(_JobRequired, total=False):
     summary: JobSummary | None
 
 
+class PlaceToCheck(TypedDict):
+    end: float
+    kind: PlaceToCheckKind
+    start: float
+
+
+class CaptionFileTasks(TypedDict):
+    all: int
+    settled: int
+
+
 class CaptionFile(TypedDict):
     id: int
+    all_chunks: bool
     consent: str | None
     cues: int | None
     detected_language: str | None
     filename: str
     group: str | None
     job: Job
+    keeps_recording: bool
     language: str | None
     licence: str | None
     model: str
     name: str
+    places: list[PlaceToCheck]
+    source: int | None
+    tasks: CaptionFileTasks | None
+    track: int | None
+    tracks: list[AudioTrack]
+    warnings: list[str]
 
 
 class _ExampleStateRequired(TypedDict):
@@ -702,6 +729,12 @@ class ServedTaskChunk(TypedDict, total=False):
     text: str | None
 
 
+class WordTime(TypedDict):
+    end: float
+    start: float
+    text: str
+
+
 class ServedTaskSuggestionWordsItem(TypedDict):
     confidence: float
     end: int
@@ -723,10 +756,13 @@ class ServedTask(_ServedTaskRequired, total=False):
     drafts: dict[str, Any] | None
     language: str | None
     may_get_suggestion: bool | None
+    no_suggestion: Literal["held_out", "empty", "failed", "not_predicted"] | None
     notice: str | None
     order: dict[str, list[int]] | None
+    places: list[PlaceToCheck] | None
     questions: list[str] | None
     suggestion: str | None
+    suggestion_times: list[WordTime] | None
     suggestion_words: list[ServedTaskSuggestionWordsItem] | None
     swapped: bool | None
 
@@ -1197,7 +1233,9 @@ class _LateSuggestionRequired(TypedDict):
 
 
 class LateSuggestion(_LateSuggestionRequired, total=False):
+    no_suggestion: Literal["held_out", "empty", "failed", "not_predicted"] | None
     suggestion: str | None
+    suggestion_times: list[WordTime] | None
     suggestion_words: list[LateSuggestionSuggestionWordsItem] | None
 
 
@@ -1400,6 +1438,7 @@ class ModelPrices(TypedDict):
 
 
 class Model(TypedDict):
+    all_chunks: bool
     api: ModelApi
     automatic: bool
     has_key: bool
@@ -1507,6 +1546,11 @@ class Narrowing(TypedDict):
     share: float
 
 
+class VerdictMatches(TypedDict):
+    compared: int
+    matched: int
+
+
 class VerdictCell(TypedDict):
     label: str
     tasks: int
@@ -1532,6 +1576,7 @@ class QuestionFigures(TypedDict):
     problem: Literal["no_sample", "too_few_labels", "not_random", "too_many_lost"] | None
     question: str
     sample: FigureSample | None
+    shared: VerdictMatches | None
     shares: list[CorrectedShare]
     slice_columns: list[str]
     slices: list[FigureSlice]
@@ -2275,6 +2320,14 @@ class TrainingResultImprovedItem(TypedDict):
     truth: str
 
 
+class TrainingResultRunawaysItem(TypedDict):
+    after: str
+    before: str
+    model: Literal["base", "trained", "both"]
+    task: int
+    truth: str
+
+
 class _TrainingResultTermsItemRequired(TypedDict):
     after: int
     before: int
@@ -2293,7 +2346,16 @@ class TrainingResultWorsenedItem(TypedDict):
     truth: str
 
 
-class TrainingResult(TypedDict):
+class TrainingResultWithoutRunaways(TypedDict):
+    clips: int
+    errors_after: int
+    errors_before: int
+    outcome: TrainingResultOutcome
+    words: int
+
+
+class _TrainingResultRequired(TypedDict):
+    base_had_glossary: bool
     clips: int
     errors_after: int
     errors_before: int
@@ -2302,10 +2364,18 @@ class TrainingResult(TypedDict):
     leaked_clips: int
     only_these_recordings: bool
     outcome: TrainingResultOutcome
+    runaways: list[TrainingResultRunawaysItem]
+    runaways_after: int
+    runaways_before: int
     spoiled_words: int
     terms: list[TrainingResultTermsItem]
     words: int
     worsened: list[TrainingResultWorsenedItem]
+
+
+class TrainingResult(_TrainingResultRequired, total=False):
+    leaning: TrainingResultOutcome | None
+    without_runaways: TrainingResultWithoutRunaways | None
 
 
 class Training(TypedDict):
