@@ -198,10 +198,10 @@ def test_a_teams_label_arrives_with_its_quorum_and_counts_as_seen(service):
     assert studio.correct(job)["source"] == source
     task = studio.answer(lambda _: "Agreed.", by="ann")
     assert "Agreed." not in studio.words(job)
-    assert studio.answer(lambda _: "Agreed.", by="bo")["id"] == task["id"]
-    assert "Agreed." in studio.words(job)
+    second = studio.answer(lambda _: "Agreed.", by="bo")
+    assert second["id"] == task["id"] and "Agreed." in studio.words(job)
 
-    studio.call("POST", "task-actions", {"action": "reopen", "tasks": [task["id"]]})
+    service.call("DELETE", f"/assignments/{second['assignment']}/annotation", by="bo")
     assert "Agreed." not in studio.words(job)
     others = studio.answer_all()
     assert len(others) == studio.file(job)["tasks"]["all"] - 1 and task["id"] not in [each["id"] for each in others]
@@ -223,11 +223,13 @@ def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
 
 def test_the_sample_is_served_without_drafts_and_says_so(service):
     studio = Studio(service, "Sample")
-    studio.call("PUT", "sample", {"share": 1})
-    studio.correct(studio.caption(talk(10)), talk(10))
+    studio.call("PUT", "sample", {"share": 0.5, "unit": "task"})
+    talks = recording(DIGITS * 5, 10)
+    studio.correct(studio.caption(talks), talks)
     tasks = studio.answer_all(lambda _: "Typed.")
-    assert not any("suggestion" in task for task in tasks)
-    assert "held_out" in {task["no_suggestion"] for task in tasks}
+    drawn = {int(task) for (task,) in service.sql("SELECT id FROM task WHERE sample = 1")}
+    assert drawn and {task["id"] for task in tasks if task.get("no_suggestion") == "held_out"} == drawn
+    assert all(("suggestion" in task) != (task["id"] in drawn) for task in tasks)
 
 
 def test_the_tasks_play_the_captions_track_on_the_captions_clock(service, tmp_path):

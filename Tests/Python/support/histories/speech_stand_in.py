@@ -21,13 +21,16 @@ SETTINGS = {
 }
 
 
-def hear_one_word(wav: str) -> dict:
+def hear_one_word(wav: str, is_trained: bool) -> dict:
     word = "heard" + hashlib.sha256(wav.encode()).hexdigest()[:8]
     return {"text": word, "words": [{"word": word, "start": 0.1, "end": 0.6, "probability": 0.9}]}
 
 
-def hear_short_sounds(wav: str) -> dict:
-    """Hears each sound between pauses as a word that starts with `zqxw`, but misses sentences of over two seconds."""
+def hear_short_sounds(wav: str, is_trained: bool) -> dict:
+    """Hears each sound between pauses as a word that starts with `zqxw`, but misses sentences of over two seconds.
+
+    A trained model hears "mended" instead, so that its result has examples.
+    """
     with wave.open(io.BytesIO(base64.b64decode(wav))) as file:
         samples, frame = array.array("h", file.readframes(file.getnframes())), file.getframerate() // 50
     sounds: list[list[int]] = []
@@ -40,6 +43,8 @@ def hear_short_sounds(wav: str) -> dict:
     words = [
         {"word": f" zqxw{chr(97 + (end - start) % 26)}", "start": start / 50, "end": end / 50, "probability": 0.9}
         for start, end in sounds if end - start <= 100]
+    if is_trained:
+        words = [word | {"word": " mended"} for word in words[:1]]
     return {"text": "".join(word["word"] for word in words), "words": words}
 
 
@@ -57,7 +62,7 @@ def serve(model: str, hear) -> None:
         if request.get("task") == "detect":
             send({"language": "en", "probability": 1.0})
         else:
-            send(hear(request["wav"]))
+            send(hear(request["wav"], is_trained=Path(model, WEIGHTS).is_file()))
 
 
 def train(option: str) -> None:
