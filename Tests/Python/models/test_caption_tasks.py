@@ -276,6 +276,8 @@ def test_corrected_trained_and_erased_words_are_nowhere(tmp_path, database):
         job = studio.caption(talk(), keep_recording="true")
         studio.call("POST", f"captions/{job}/tasks", b"")
         service.kill()
+        # The lease of the killed worker would last a minute.
+        service.sql("UPDATE job SET due_at = 0")
         service.start()
         wait_for(lambda: studio.file(job)["tasks"], "the tasks")
         tasks = studio.answer_all(lambda task: f"Mended vwkmarker {task['id']}.")
