@@ -75,6 +75,7 @@ def test_runaway_clip_is_named_apart_from_the_verdict(open_state):
     expect(step.get_by_role("note")).to_contain_text("Your model got stuck on 1 clip")
     expect(step.get_by_role("note")).to_contain_text("On the other clips, your model gets 7 in 100 words wrong")
     expect(step.locator(".heard")).to_contain_text("four-four")
+    assert len(step.locator(".heard").inner_text()) < 200
     expect(step).to_contain_text("Keep the original Whisper")
     assert "no clear" not in page.locator("main").inner_text()
     assert not faults_of(page)

@@ -1,6 +1,8 @@
 import { alignWords } from "../review/alignment.js";
 
 const MAX_WORDS = 12;
+/** A loop without spaces is a single word. */
+const MAX_CHARACTERS = 120;
 
 /**
  * The same few words of an example's three texts: those in which training made the most difference.
@@ -10,6 +12,18 @@ const MAX_WORDS = 12;
  * @returns {import("./state.js").Example}
  */
 export function exampleExcerpt(example, isWorse) {
+  const { task, truth, before, after } = changedWords(example, isWorse);
+  return { task, truth: shortened(truth), before: shortened(before), after: shortened(after) };
+}
+
+/** @param {string} text */
+function shortened(text) {
+  const characters = [...text];
+  return characters.length > MAX_CHARACTERS ? `${characters.slice(0, MAX_CHARACTERS).join("")}…` : text;
+}
+
+/** @type {typeof exampleExcerpt} */
+function changedWords(example, isWorse) {
   /** @type {({text: string, key: string, isJoined?: boolean} | null)[][] | null} */
   const slots = alignWords([example.truth, example.before, example.after]);
   if (!slots || slots.length <= MAX_WORDS) return example;
