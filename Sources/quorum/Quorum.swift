@@ -64,9 +64,6 @@ struct Quorum: AsyncParsableCommand {
     /// Exits with 0 on success, 1 for a failed gate, and 2 for bad usage or input (instead of ArgumentParser's 64).
     static func main() async {
         limitThreads()
-        // If a worker started this process as a job, stop when that worker exits.
-        let parent = ParentWatch()
-        defer { withExtendedLifetime(parent) {} }
         let arguments: [String]
         do {
             arguments = try ChildArguments.expand(Array(CommandLine.arguments.dropFirst()))
@@ -74,6 +71,10 @@ struct Quorum: AsyncParsableCommand {
             FileHandle.standardError.write(Data("error: the file of arguments cannot be read (\(error)).\n".utf8))
             exit(withError: ExitCode(2))
         }
+        if PredictCommand.testsTraining(arguments) { BackgroundPriority.adopt() }
+        // If a worker started this process as a job, stop when that worker exits.
+        let parent = ParentWatch()
+        defer { withExtendedLifetime(parent) {} }
         if MeasureCommand.asksForShortHelp(arguments) { return print(MeasureCommand.shortHelp) }
         let root: any ParsableCommand.Type =
             ExportSubcommands.isNamed(by: arguments) ? ExportSubcommands.self : Quorum.self

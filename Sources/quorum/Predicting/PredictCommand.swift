@@ -73,6 +73,9 @@ struct PredictCommand: AsyncParsableCommand {
     @Flag(help: "Print the result, or the error, as JSON.")
     var json = false
 
+    /// Returns whether a command line is a worker's test of a training.
+    static func testsTraining(_ arguments: [String]) -> Bool { arguments.starts(with: ["predict", "--training-test"]) }
+
     func validate() throws {
         guard model.isSpecified else {
             throw ValidationError("Give the model with --model, and its server with --endpoint.")
@@ -121,7 +124,6 @@ struct PredictCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        if reading.trainingTest { BackgroundPriority.adopt() }
         let status = StatusLine(isShown: !json, printsLines: progress)
         let log = WarningLog(status)
         let work = Task { try await predict(log) }
