@@ -36,16 +36,17 @@ def test_captions_are_corrected_as_tasks_and_the_download_has_the_corrections(tm
         rows = step.locator(".caption-files > li")
 
         expect(step.get_by_label("Keep the recordings")).not_to_be_checked()
-        step.get_by_label("Language").fill("en")
+        step.get_by_label("Language").fill("de")
         step.locator("input[type=file]").set_input_files(screen)
         step.get_by_label("Keep the recordings").check()
         step.locator("input[type=file]").set_input_files(talk)
         expect(page.locator("#headline")).to_contain_text("Captions are ready for 2 videos. Check")
         expect(rows.first).to_contain_text("Speech here has no words.")
         expect(rows.first.get_by_role("listitem").filter(has_text="Used for")).to_contain_text("Audio track 2")
-        expect(rows.first).not_to_contain_text("stream")
+        expect(rows.first).to_contain_text("This sounds like English, but was captioned as German.")
+        expect(rows.first).not_to_contain_text(re.compile("stream|transcribed as"))
         kept = [(file["language"], file["keeps_recording"]) for file in project.call("GET", "captions")["captions"]]
-        assert kept == [("en", False), ("en", True)]
+        assert kept == [("de", False), ("de", True)]
 
         # After a reload, neither the server nor the browser has the first file.
         page.reload()

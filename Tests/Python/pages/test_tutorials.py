@@ -169,6 +169,7 @@ def caption_a_folder(tutorial, page):
 
 
 def correct_captions(tutorial, page):
+    tutorial.read(page)
     page.get_by_role("button", name="Correct: Boîte vocale.srt").click()
     page.wait_for_url("**/annotate/*")
     task = shown_task(page)

@@ -1,3 +1,5 @@
+// The server words its warnings for commands too. Where the list of captions has a control for one, it says so instead.
+
 import { t } from "../i18n/messages.js";
 import { serverMessage } from "../i18n/server-messages.js";
 import { languageName } from "../sources/languages.js";
@@ -8,7 +10,13 @@ const ABOUT_TRACKS = [
   serverMessage("no speech was found in its default audio stream, {0}"),
   serverMessage("other audio streams with speech: {0}"),
   serverMessage("no speech was found in stream {0}; to get the speech, choose one of these streams: {1}"),
-].map(withoutNumbers);
+].map(patternOf);
+const OTHER_LANGUAGE = patternOf(
+  serverMessage("it is transcribed as {0}, but sounds like {1}; if that is its language, start over with {2}"),
+);
+const NO_SPEECH = patternOf(
+  serverMessage("no speech was found, so it has no words; if it has a song or a faint voice, start over with {0}"),
+);
 
 /**
  * Returns a file's warnings as sentences, except for those that its list of tracks replaces.
@@ -16,16 +24,18 @@ const ABOUT_TRACKS = [
  * @param {import("./state.js").CaptionFile} file
  */
 export function warningsOf({ warnings, tracks, language, detected_language: detected }) {
-  // Captions of earlier releases have a detected language, but no warnings.
-  if (warnings.length === 0 && detected && language) {
-    return [t("speech.captions.other-language", { detected: languageName(detected), used: languageName(language) })];
-  }
-  return warnings
-    .filter((warning) => tracks.length < 2 || !ABOUT_TRACKS.includes(withoutNumbers(warning)))
-    .map((warning) => warning.charAt(0).toUpperCase() + warning.slice(1) + (/[.?!؟]$/.test(warning) ? "" : "."));
+  const languages = detected && language && { detected: languageName(detected), used: languageName(language) };
+  const others = warnings.flatMap((warning) => {
+    if (languages && OTHER_LANGUAGE.test(warning)) return [];
+    if (tracks.length > 1 && ABOUT_TRACKS.some((pattern) => pattern.test(warning))) return [];
+    if (NO_SPEECH.test(warning)) return t("speech.captions.no-speech");
+    return warning.charAt(0).toUpperCase() + warning.slice(1) + (/[.?!؟]$/.test(warning) ? "" : ".");
+  });
+  return languages ? [...others, t("speech.captions.other-language", languages)] : others;
 }
 
-/** @param {string} message */
-function withoutNumbers(message) {
-  return message.replace(/\P{L}/gu, "").toLowerCase();
+/** @param {string} template a message with numbered placeholders */
+function patternOf(template) {
+  const parts = template.split(/\{\d+\}/).map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+  return new RegExp(`^${parts.join(".*")}$`, "i");
 }
