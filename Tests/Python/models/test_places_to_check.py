@@ -203,6 +203,15 @@ def test_built_in_whisper_hears_a_missed_sentence_again(tmp_path):
     assert numpy.abs(again).max() > 0.4
 
 
+def test_hosts_words_on_the_guests_speech_stay_with_their_sentences(tmp_path):
+    audio, starts = quiet_guest()
+    first, third = spread(FIRST, starts[0]), spread(THIRD, starts[2])
+    first[-1] |= {"start": starts[1] + 0.1, "end": starts[1] + 0.2}
+    third[0] |= {"start": starts[1] + 1.7, "end": starts[1] + 1.8}
+    _, cues, _ = captioned_by_whisper(tmp_path, audio, [reply_of(first, third), reply_of(spread(SECOND, 0.9, 1.5))])
+    assert " ".join(text for _, text in cues) == TEXT
+
+
 @pytest.mark.parametrize("second", [
     spread(SECOND, 0.9, probability=0.1), spread(" ".join([LOOP] * 9), 0.9, 1.5), [],
 ], ids=["a guess", "a loop", "nothing"])

@@ -65,14 +65,27 @@ extension Transcript {
     /// Returns the transcript with other words in place of those within a time, or nil if the others say no more.
     ///
     /// A word at either end of `others` is left out if the transcript already has it beside that time.
+    /// A replaced word that belongs to a neighbouring sentence was merely misplaced, and moves to that sentence.
     func replacingWords(in time: ClosedRange<Double>, with others: Transcript) -> Transcript? {
         let first = words.firstIndex { $0.time.map { $0 >= time.lowerBound } ?? false } ?? words.count
         let next = words[first...].firstIndex { $0.time.map { $0 > time.upperBound } ?? false } ?? words.count
         var inserted = others.words[...]
         if inserted.first?.letters == words[..<first].last?.letters { inserted = inserted.dropFirst() }
         if inserted.last?.letters == words[next...].first?.letters { inserted = inserted.dropLast() }
-        var joined = Array(words[..<first] + inserted + words[next...])
-        for index in [first, first + inserted.count] where index > 0 && index < joined.count {
+        let heard = Set(others.words.map(\.letters))
+        var (before, after) = (Array(words[..<first]), Array(words[next...]))
+        if first < next, before.last?.endsSentence == false, words[first].endsSentence,
+            !heard.contains(words[first].letters)
+        {
+            before.append(words[first].placed(at: words[first - 1].extent?.upperBound ?? time.lowerBound))
+        }
+        if first < next, !after.isEmpty, !words[next - 1].endsSentence, next == 1 || words[next - 2].endsSentence,
+            !heard.contains(words[next - 1].letters)
+        {
+            after.insert(words[next - 1].placed(at: words[next].extent?.lowerBound ?? time.upperBound), at: 0)
+        }
+        var joined = before + inserted + after
+        for index in [before.count, before.count + inserted.count] where index > 0 && index < joined.count {
             joined[index].followsSpace = WordBreaks.needsSpace(between: joined[index - 1].text, and: joined[index].text)
         }
         let result = Transcript(words: joined)
@@ -81,6 +94,13 @@ extension Transcript {
 }
 
 extension Transcript.Word {
+    fileprivate func placed(at seconds: Double) -> Transcript.Word {
+        var word = self
+        word.time = seconds
+        word.extent = seconds...seconds
+        return word
+    }
+
     fileprivate var text: String { String(String.UnicodeScalarView(scalars)) }
 
     fileprivate var letters: String {

@@ -11,7 +11,7 @@ extension Transcript.Word {
             + Self.slowSeconds.letter * Double(SpokenLength.of(scalars))
     }
 
-    fileprivate var endsSentence: Bool {
+    var endsSentence: Bool {
         scalars.reversed().prefix { SpokenLength.of($0) == 0 }.contains(where: \.properties.isSentenceTerminal)
     }
 }
