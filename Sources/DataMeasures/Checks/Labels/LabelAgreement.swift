@@ -118,7 +118,8 @@ struct LabelAgreement: InMemoryCheck {
     private func makeFinding(_ verdict: Verdict, coefficient: Double, figures: Message) -> Finding {
         Finding(
             verdict: verdict, size: .init(1 - coefficient, unit: "1 - alpha"),
-            statement: verdict == .pass ? figures : "the annotators agree too little: \(figures)")
+            statement: verdict == .pass
+                ? figures : "the annotators agree too little once chance is allowed for: \(figures)")
     }
 
     private func extent(of coded: CodedVotes) -> Message {

@@ -137,9 +137,13 @@ struct CorrelatedColumns: Check {
                 statement: "'\(a)' and '\(b)' say nearly the same, and one is the target",
                 advice: "Check whether the other column is derived from the target. If so, do not train on it.")
         }
+        let split = data.splits[data.trainingSplit].name
         let repeatedFeatures = identical.map { a, b in
             data.finding(
-                .warn, .whole, column: column(a, b), statement: "'\(a)' and '\(b)' are equal in every row",
+                .warn, .whole, column: column(a, b),
+                statement: data.splits.count == 1
+                    ? "'\(a)' and '\(b)' are equal in every row"
+                    : "'\(a)' and '\(b)' are equal in every row of \(split)",
                 advice: "Keep one column of each identical pair, and check whether a join or a copy put it there."
             ).with(tier: .observation)
         }

@@ -20,7 +20,8 @@ struct RedundantColumns {
         let rows = data.splits[split].rowCount
         let profiles = try data.profiles()[split]
         // Constant columns would all match each other, and a language model's target is its input.
-        let compared = names.indices.filter { !data.schema.replaced.contains(names[$0]) }.filter {
+        let ignored = data.outline.bookkeeping.union(data.schema.replaced)
+        let compared = names.indices.filter { !ignored.contains(names[$0]) }.filter {
             profiles[$0].distinct > 1 || profiles[$0].distinct == 1 && profiles[$0].missing > 0
         }
         // Columns can match only if they have as many values, counting missing ones as one. That leaves few to read.
