@@ -2,6 +2,7 @@
 
 import io
 import json
+import os
 import re
 import zipfile
 from contextlib import contextmanager
@@ -135,7 +136,10 @@ def held_in_the_test(voice: Voice, whisper: ScriptedWhisper) -> tuple[int, dict]
 def test_test_continues_after_a_kill_unless_the_glossary_has_changed(tmp_path, glossary, requests):
     with scripted(tmp_path) as (voice, whisper):
         job, request = held_in_the_test(voice, whisper)
-        assert request["nice"] > psutil.Process(voice.service.server.process.pid).nice()
+        model = psutil.Process(request["pid"])
+        # Only root may raise a priority again, which Dispatch does for the thread that starts the model.
+        lowered = model.parent() if os.geteuid() == 0 else model
+        assert lowered.nice() > psutil.Process(voice.service.server.process.pid).nice()
         state = wait_for(lambda: (state := voice.training(job)["job"])["stage"] == "testing" and state, "the stage")
         assert 0 < state["progress"] < 1
         set_glossary(voice, *glossary)

@@ -52,7 +52,7 @@ def transcribe(folder: Path, model: str, request: dict) -> dict:
         seconds = file.getnframes() / file.getframerate()
     listener = "trained" if Path(model).is_absolute() else "prompted" if request.get("prompt") else "base"
     with (folder / "requests.jsonl").open("a") as log:
-        entry = {"listener": listener, "prompt": request.get("prompt"), "pid": os.getpid(), "nice": os.nice(0)}
+        entry = {"listener": listener, "prompt": request.get("prompt"), "pid": os.getpid()}
         print(json.dumps(entry), file=log)
     parent = os.getppid()
     while listener == "trained" and (folder / "hold").exists() and os.getppid() == parent:
