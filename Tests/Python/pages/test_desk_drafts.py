@@ -79,6 +79,18 @@ def test_drafts_reach_a_desk_that_was_opened_before_them_unless_the_answer_is_be
     assert [[answer["suggestion"] for answer in task["annotations"]] for task in tasks] == [[None], ["kept"], []]
 
 
+def test_task_without_a_suggestion_says_why(site, new_page):
+    project = site.create_project(next(names), policy="1/1", chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
+    site.upload(project, "tones.wav", bursts(1))
+    with ModelServer(transcribe_as("")) as server:
+        model = ProjectModel(site.lead, project)
+        model.connect(server.url, limits={"window": 0})
+        model.run()
+    page = new_page(site.base)
+    log_in(page, "lead", f"/annotate/{project['id']}")
+    expect(page.get_by_text("The model found nothing to suggest here.")).to_be_visible()
+
+
 def test_underlines_follow_edits_and_the_key_visits_them(site, new_page):
     page = open_desk(site, new_page, DRAFT)
     field = page.locator("#transcript")
