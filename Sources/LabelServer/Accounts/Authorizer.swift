@@ -84,9 +84,7 @@ struct Authorizer: Sendable {
             guard authorization.tokenProject == nil else { throw DomainError.restrictedToken }
         case .member(let permission, _):
             guard let role = authorization.membership?.role, role.may(permission) else {
-                throw DomainError.forbidden(
-                    "Your role in this project does not allow this; ask a manager for one of these roles: "
-                        + "\(permission.roleNames.joined(separator: ", ")).")
+                throw DomainError.roleNeeded(among: permission.roleNames)
             }
         }
     }
@@ -136,4 +134,12 @@ struct Authorizer: Sendable {
 extension DomainError {
     static let loginRequired = unauthenticated("Log in first: POST /api/v1/session with name and password.")
     static let restrictedToken = forbidden("This API token is restricted to one project; use an unrestricted token.")
+}
+
+extension DomainError {
+    static func roleNeeded(among names: [String]) -> DomainError {
+        .forbidden(
+            "Your role in this project does not allow this; ask a manager for one of these roles: "
+                + "\(names.joined(separator: ", ")).")
+    }
 }

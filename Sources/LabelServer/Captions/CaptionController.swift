@@ -94,7 +94,7 @@ struct CaptionController: Controller {
 
         Endpoint(
             .get, "projects/:project/caption-archive", name: "download_caption_archive",
-            summary: "Download all finished captions as a zip archive",
+            summary: "Download all finished captions that have words as a zip archive",
             access: .member(.curate, scopes: [.read]),
             query: [format, maxLineLength, maxLines],
             response: .file("application/zip")
@@ -116,9 +116,13 @@ struct CaptionController: Controller {
     }
 
     private func json(of files: [CaptionJob]) async throws -> [CaptionFileJSON] {
+        guard let project = files.first?.job.project else { return [] }
         let progress = try await tasks.progress(of: files)
+        let lacking = try await tasks.filesLackingCorrections(in: project)
         return zip(files, try await jobs.json(of: files.map { ($0.job, nil) })).map {
-            CaptionFileJSON($0, job: $1, name: $0.name(as: .srt), tasks: progress[$0.job.id])
+            CaptionFileJSON(
+                $0, job: $1, name: $0.name(as: .srt), tasks: progress[$0.job.id],
+                lacksCorrections: lacking.contains($0.job.id))
         }
     }
 
@@ -148,7 +152,10 @@ struct CaptionController: Controller {
         -> ExportArchive
     {
         // Of several captions for one video, the latest get its name without a number.
-        let files = try await store.all(in: project).filter { $0.job.state == .done }.reversed()
+        var files: [CaptionJob] = []
+        for file in try await store.all(in: project).reversed() where file.job.state == .done {
+            if try await !document(of: file, as: .txt, within: limits, for: viewer).isEmpty { files.append(file) }
+        }
         guard !files.isEmpty else { throw DomainError.notFound("No captions are ready yet.") }
         let names = CaptionNames.names(for: files.map(\.filename), fileExtension: format.rawValue)
         var texts: [String: String] = [:]

@@ -51,8 +51,10 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
     @Nullable var source: SourceID?
     /// How far the correction is. null until that source is ready.
     @Nullable var tasks: Tasks?
+    /// Whether the project has corrected tasks of the same recording, which these captions lack until they become tasks.
+    let lacksCorrections: Bool
 
-    init(_ file: CaptionJob, job: JobJSON, name: String, tasks: CaptionTasks?) {
+    init(_ file: CaptionJob, job: JobJSON, name: String, tasks: CaptionTasks?, lacksCorrections: Bool) {
         id = file.job.id
         self.job = job
         filename = file.filename
@@ -72,5 +74,6 @@ struct CaptionFileJSON: Codable, Sendable, NamedSchema {
         allChunks = file.sendsAllChunks
         source = tasks?.source
         self.tasks = tasks.flatMap { $0.state == .ready ? Tasks(all: $0.all, settled: $0.settled) : nil }
+        self.lacksCorrections = lacksCorrections
     }
 }

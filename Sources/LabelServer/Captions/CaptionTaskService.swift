@@ -46,6 +46,10 @@ struct CaptionTaskService: Sendable {
         try await store.sources.tasks(ofCaptions: files.map(\.job.id))
     }
 
+    func filesLackingCorrections(in project: ProjectID) async throws -> Set<JobID> {
+        try await store.sources.captionsLackingCorrections(in: project)
+    }
+
     /// Returns what a model heard in a file with each label in place of its draft, or nil if no label changes anything.
     func correctedTranscript(of file: CaptionJob, for viewer: Viewer) async throws -> CaptionTranscript? {
         let (id, project) = (file.job.id, file.job.project)

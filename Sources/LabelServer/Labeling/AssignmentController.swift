@@ -13,18 +13,24 @@ struct AssignmentController: Controller {
 
     /// How many tasks to lease. A client that takes several can prefetch them and work offline.
     private let take = QueryParameter.integer("take", in: 1...ServeOptions.maxTasks, default: 1)
+    /// The captioned file whose tasks to lease. It passes over gold tasks, so only those who may see them can name it.
+    private let captions = QueryParameter.optionalInteger("captions", in: 1...Int.max)
 
     var endpoints: [Endpoint] {
         Endpoint(
             .post, "projects/:project/assignments", name: "take_task",
             summary: "Lease the next task to answer",
             access: .member(.label, scopes: [.annotate]),
-            query: [take],
+            query: [take, captions],
             response: .jsonOrNoContent(ServedJSON.self)
         ) { request, context in
             let count = try request[take]
-            let served = try await labeling.serve(
-                project: context.project, to: context.user.id, ServeOptions(lease: lease, taskCount: count), at: .now)
+            let file = try request[captions].map { JobID(Int64($0)) }
+            guard file == nil || context.role.may(.curate) else {
+                throw DomainError.roleNeeded(among: Permission.curate.roleNames)
+            }
+            let options = ServeOptions(lease: lease, taskCount: count, captions: file)
+            let served = try await labeling.serve(project: context.project, to: context.user.id, options, at: .now)
             return ServedJSON(served, requested: count)
         }
 

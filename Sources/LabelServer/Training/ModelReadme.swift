@@ -16,7 +16,9 @@ struct ModelReadme {
         Other voices were not tested, and may come out worse than with \(baseModel). A model can repeat what it has
         learned, so share the folder only with people who may know what your recordings say.
 
-        The simplest way to get captions needs no download: upload your files under **Captions** in your project.
+        The simplest way to get captions needs no download: upload your files under **Captions** in your project. The
+        box for the files names the model that writes the captions. If that is not your model, first choose
+        **Use it for suggestions** or **Use it anyway** below your model's test.
 
         For any of the programs below, you need Python 3.10 or newer. Open a terminal in this folder, and put a
         recording beside this file. The examples call the recording `talk.wav`. Each program decodes in its own way, so

@@ -9,10 +9,13 @@ package struct ServeOptions: Sendable {
     package let lease: Duration
     /// The number of tasks to hold at once, so that the client can prefetch them and work offline.
     package let taskCount: Int
+    /// If set, only the tasks of this captioned file are served, and they take the place of those that are held.
+    package let captions: JobID?
 
-    package init(lease: Duration, taskCount: Int = 1) {
+    package init(lease: Duration, taskCount: Int = 1, captions: JobID? = nil) {
         self.lease = lease
         self.taskCount = taskCount
+        self.captions = captions
     }
 }
 

@@ -10,13 +10,18 @@ extension LabelingStore.Transaction {
     ) throws(StoreError) -> [ServedTask] {
         guard annotator.obstacle == nil else { return [] }
         let expiresAt = at.advanced(by: options.lease)
+        var candidates: ArraySlice<TaskID> = []
+        if let job = options.captions { candidates = try openTasks(ofCaptions: job, in: annotator.project)[...] }
+        let chosen = options.captions == nil ? nil : Set(candidates)
+        if let chosen { try releaseSlots(of: annotator, except: chosen, at: at) }
         var held = try heldAssignments(of: annotator, until: expiresAt, at: at)
-        var released = try reclaimReleasedTasks(of: annotator, at: at)[...]
+            .filter { chosen?.contains($0.assignment.task) ?? true }
+        var released = try chosen == nil ? reclaimReleasedTasks(of: annotator, at: at)[...] : []
         let limit = try fairShare(of: annotator, holding: held.count, requested: options.taskCount)
         for slot in 0..<limit where held.count < limit {
             guard !held.contains(where: { $0.slot == slot }) else { continue }
-            var task = released.popFirst()
-            if task == nil { task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) }
+            var task = try chosen == nil ? released.popFirst() : takeFirst(of: &candidates, for: annotator, at: at)
+            if task == nil, chosen == nil { task = try nextTask(for: annotator, waits: waits && held.isEmpty, at: at) }
             guard let task else { break }
             held.append((try assign(task, to: annotator, slot: slot, until: expiresAt, at: at), slot))
         }

@@ -35,6 +35,22 @@ extension SourceStore {
         }
     }
 
+    /// Returns those captions that have not become tasks, although the project has their recording with a label.
+    package func captionsLackingCorrections(in project: ProjectID) async throws(StoreError) -> Set<JobID> {
+        try await read { (db) throws(StoreError) in
+            guard try db.project(project).form.plainKind == .transcription else { return [] }
+            let jobs: [JobID] = try db.fetchAll(
+                """
+                SELECT f.job FROM \(CaptionJob.tables) WHERE j.project = $1 AND j.state = 'done' AND EXISTS (
+                    SELECT 1 FROM source s CROSS JOIN chunk c CROSS JOIN task t
+                    WHERE s.project = $1 AND s.sha256 = f.content_sha256 AND s.state <> 'failed'
+                    AND s.id <> COALESCE(f.source, 0) AND COALESCE(s.audio_stream, 0) = COALESCE(f.track, 0)
+                    AND c.source = s.id AND c.replaced_at IS NULL AND t.chunk = c.id AND t.state = 'settled')
+                """, project)
+            return Set(jobs)
+        }
+    }
+
     /// Returns whether the project must be sent a captioned file again before the file can become tasks.
     ///
     /// - Throws: `.conflict` if the captions cannot become tasks.
