@@ -60,6 +60,8 @@ package struct ModelResponse: Sendable, Hashable {
     package let usage: ModelUsage?
     /// Whisper's code for the language of the items' recording, if the model is sure of it.
     var detectedLanguage: String?
+    /// The request's items with their activity and places, if the model has listened for speech itself.
+    var revisedItems: [ModelItem]?
 
     package init(outcomes: [ModelOutcome]?, usage: ModelUsage? = nil) {
         self.outcomes = outcomes

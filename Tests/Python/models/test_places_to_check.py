@@ -38,6 +38,9 @@ if sys.stdin.readline():
         if request.get("task") == "detect":
             send({"language": "en", "probability": 1.0})
             continue
+        if request.get("task") == "listen":
+            send({"probability": json.loads((folder / "speech.json").read_text())})
+            continue
         with (folder / "requests.txt").open("a") as log:
             print(request["wav"], file=log)
         send(replies.pop(0))
@@ -72,8 +75,14 @@ def captioned(folder: Path, audio: bytes, reply: dict, *options: str) -> tuple[d
     return summary, " ".join(text for _, text in cues_in(predict.out))
 
 
-def captioned_by_whisper(folder: Path, audio: bytes, replies: list[dict], *options: str) -> tuple[dict, list, list]:
-    """The summary, the cues and the samples of each request, from a built-in Whisper that gives these replies."""
+def captioned_by_whisper(
+    folder: Path, audio: bytes, replies: list[dict], *options: str, speech: float | None = 0.05,
+) -> tuple[dict, list, list]:
+    """The summary, the cues and the samples of each request, from a built-in Whisper that gives these replies.
+
+    `speech` is its probability that somebody speaks in whatever it listens to.
+    """
+    (folder / "speech.json").write_text(json.dumps(speech))
     (folder / "talk.wav").write_bytes(audio)
     (folder / "replies.json").write_text(json.dumps(replies))
     (folder / "requests.txt").write_text("")

@@ -78,6 +78,9 @@ def serve(folder: Path, model: str) -> None:
             if os.getppid() != parent:
                 return
             time.sleep(0.02)
+        if request.get("task") == "listen":
+            send({"probability": None})
+            continue
         if request.get("task") == "detect":
             send(value={"language": "en", "probability": 1.0})
         elif language == FAILING:

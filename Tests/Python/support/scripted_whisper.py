@@ -43,8 +43,8 @@ def serve(folder: Path, model: str) -> None:
         return
     send({})
     for request in map(json.loads, sys.stdin):
-        is_detection = request.get("task") == "detect"
-        send({"language": "en", "probability": 1.0} if is_detection else transcribe(folder, model, request))
+        replies = {"detect": {"language": "en", "probability": 1.0}, "listen": {"probability": None}}
+        send(replies.get(request.get("task")) or transcribe(folder, model, request))
 
 
 def transcribe(folder: Path, model: str, request: dict) -> dict:

@@ -86,9 +86,9 @@ struct CheckedChunk {
 
     /// - Parameter transcript: The words that are left of the chunk, if repeats were cut from its window.
     private mutating func record(_ places: [PlaceToCheck], transcript: Transcript?, form: Form) {
-        item.places = places
+        item.places = (item.places + places).joined()
         guard case .answer(var answer) = outcome else { return }
-        item.places = (places + answer.cutLoops).joined()
+        item.places = (item.places + answer.cutLoops).joined()
         if let question, let transcript {
             guard case .answer(var shortened) = transcript.outcome else {
                 outcome = transcript.outcome

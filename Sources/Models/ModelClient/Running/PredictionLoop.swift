@@ -116,9 +116,9 @@ package struct PredictionLoop: Sendable {
     ) async throws -> NextStep {
         var usage = ModelUsage.zero
         defer { state.settle(correction: settings.prices.cost(of: usage - estimate)) }
-        func record(_ outcomes: [ModelOutcome]?) async throws {
+        func record(_ outcomes: [ModelOutcome]?, of revised: [ModelItem]? = nil) async throws {
             if let outcomes { state.count(outcomes) }
-            try await queue.didSend(batch, outcomes: outcomes, correction: usage - estimate)
+            try await queue.didSend(revised ?? batch, outcomes: outcomes, correction: usage - estimate)
         }
         let obsolete = try await queue.willSend(batch, charging: estimate)
         guard obsolete.isEmpty else { return .regroup(batch.filter { !obsolete.contains($0.id) }) }
@@ -129,7 +129,7 @@ package struct PredictionLoop: Sendable {
             state.isResponding = true
             usage = response.usage ?? estimate
             if let language = response.detectedLanguage { try await queue.didDetect(language, in: batch[0]) }
-            try await record(response.outcomes)
+            try await record(response.outcomes, of: response.revisedItems)
             return response.outcomes == nil ? .followUp : .none
         } catch let error as ModelError {
             state.isResponding = false

@@ -14,7 +14,8 @@ extension PredictionQueue {
 
 /// What becomes of audio in which the chunker found no speech.
 package enum SpeechlessAudio: Sendable {
-    /// Nothing is sent. Whisper invents words for music and noise, and a tuned Whisper invents whole sentences.
+    /// Whisper invents words for music and noise, and a tuned Whisper invents whole sentences. In a recording that has
+    /// speech, the model listens for a faint voice, and transcribes only if it hears one. Other recordings are not sent.
     case withheld
     /// The sounds of a recording without any speech are sent, because a server's model may know a voice that the chunker
     /// does not. Its words are kept only if they fill those sounds.
@@ -58,7 +59,8 @@ private actor SpeechQueue: PredictionQueue {
             for index in items.indices { items[index].lacksSpeech = lacksSpeech(items[index]) }
             try await skip(items.filter { isSilent($0) })
             items.removeAll { isSilent($0) }
-            let samples = Dictionary(grouping: items, by: \.recording).mapValues(Self.languageSample)
+            let spoken = items.filter { withoutSpeech != .withheld || !$0.lacksSpeech }
+            let samples = Dictionary(grouping: spoken, by: \.recording).mapValues(Self.languageSample)
             for index in items.indices { items[index].languageSample = samples[items[index].recording] ?? [] }
             if !items.isEmpty { return items }
         }
@@ -96,8 +98,8 @@ private actor SpeechQueue: PredictionQueue {
 
     private func isSilent(_ item: ModelItem) -> Bool {
         guard item.lacksSpeech, case .audio(let chunk, let recording) = item.content else { return false }
-        return withoutSpeech == .withheld || recordingsWithSpeech.contains(recording)
-            || chunk.peakDBFS < Self.maxSilenceDBFS
+        let hasSpeech = recordingsWithSpeech.contains(recording)
+        return chunk.peakDBFS < Self.maxSilenceDBFS || (withoutSpeech == .withheld ? !hasSpeech : hasSpeech)
     }
 
     private func skip(_ items: [ModelItem]) async throws {

@@ -1,7 +1,9 @@
+import AudioFeatures
 import Foundation
 import ModelRuntime
 import QuorumCore
 import Synchronization
+import TextAlignment
 import Transcripts
 
 /// Transcribes windows of adjacent chunks with a model on this machine.
@@ -50,7 +52,9 @@ final class WhisperPredictor: Predictor {
     }
 
     func batchLength(of items: ArraySlice<ModelItem>) -> Int {
-        draft != nil ? 1 : AudioWindow.length(atStartOf: items, maxSeconds: settings.limits.window)
+        guard draft == nil else { return 1 }
+        // A chunk without speech stays out of its neighbours' windows, where the model would invent words for it.
+        return AudioWindow.length(atStartOf: items.prefix { !$0.lacksSpeech }, maxSeconds: settings.limits.window)
     }
 
     func estimatedUsage(of items: [ModelItem]) -> ModelUsage {
@@ -70,22 +74,45 @@ final class WhisperPredictor: Predictor {
                     wav: wav, language: WhisperLanguage.requestCode(of: items[0].language),
                     detected: items[0].detectedLanguage ?? detected?.language, prompt: settings.prompt))
         }
-        var response = try await transcribe(wav)
-        response.activity = items.activity
-        if let activity = response.activity {
-            response.amendedTranscript = try await MissedSpeech(wav: wav, activity: activity, transcribe: transcribe)
-                .filling(response.transcript)
+        let missed = try items.activity.map {
+            MissedSpeech(
+                waveform: try Waveform(decoding: [UInt8](wav)), activity: $0, transcribe: transcribe, listen: listen)
         }
+        let voices = try await missed?.unnoticedVoices() ?? []
+        if items[0].lacksSpeech, voices.isEmpty { return ModelResponse(outcomes: items.map { _ in .silent }) }
+        var response = try await transcribe(wav)
+        let found = try await missed?.filling(response, with: voices)
+        response.amendedTranscript = found?.transcript
         let outcomes =
             draft.map { [$0.outcome(of: response, for: chunks[0])] }
             ?? response.transcript.divided(amongChunksOf: chunks.map(\.duration)).map(\.outcome)
         var result = ModelResponse(outcomes: Self.adding(response.loops, to: outcomes, of: chunks))
+        result.revisedItems = found.map { Self.revising(items, with: $0) }
         if let detected, detected.probability >= Self.minLanguageProbability,
             sample.map(\.duration).reduce(0, +) >= Self.minLanguageSeconds
         {
             result.detectedLanguage = detected.language
         }
         return result
+    }
+
+    private func listen(to wav: Data) async throws -> Double? {
+        let hearing: WhisperProcess.Hearing = try await reply(to: WhisperProcess.ListeningRequest(wav: wav))
+        return hearing.probability
+    }
+
+    /// Gives each chunk its part of what the model has found in the window.
+    private static func revising(_ items: [ModelItem], with found: MissedSpeech.Result) -> [ModelItem] {
+        var start = 0.0
+        return items.map { item in
+            let time = 0...(item.audio?.duration ?? 0)
+            defer { start += time.upperBound }
+            var revised = item
+            revised.lacksSpeech = false
+            revised.activity = found.activity.moved(by: -start).clamped(to: time)
+            revised.places = found.places.compactMap { $0.moved(by: -start).part(within: time) }
+            return revised
+        }
     }
 
     /// Gives each answer the parts of the window's loops that lie in its chunk.

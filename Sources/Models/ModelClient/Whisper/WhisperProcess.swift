@@ -24,6 +24,16 @@ actor WhisperProcess {
         let probability: Double
     }
 
+    struct ListeningRequest: Encodable {
+        let wav: Data
+        let task = "listen"
+    }
+
+    struct Hearing: Decodable {
+        /// That somebody speaks. Nil from a tuned model, which cannot tell.
+        let probability: Double?
+    }
+
     private struct Reference {
         weak var process: WhisperProcess?
     }

@@ -67,6 +67,9 @@ def load(name: str, on_download: Callable[[float], None]) -> Callable[[dict[str,
         if request.get("task") == "detect":
             detected, probability = whisper.detect_language(samples)
             return {"language": detected, "probability": probability}
+        if request.get("task") == "listen":
+            # Tuning on speech alone teaches a model that somebody always speaks.
+            return {"probability": None if is_folder or whisper.tuned_language else whisper.speech_probability(samples)}
         language = known(request.get("language")) or whisper.tuned_language or known(request.get("detected"))
         if "passages" in request:
             segments = [each for passage in request["passages"] for each in whisper.align(samples, language, **passage)]

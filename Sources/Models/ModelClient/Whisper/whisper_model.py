@@ -118,6 +118,12 @@ class Whisper:
         return self.languages[int(probabilities.argmax())], float(probabilities.max())
 
     @torch.inference_mode()
+    def speech_probability(self, samples: Array) -> float:
+        """Returns the probability that somebody speaks, in the window in which that is likeliest."""
+        parts = (samples[start:end] for start, end in windows(samples))
+        return max((self._window(part, 0, self._language(part, None)).hearing.speech_prob for part in parts), default=0)
+
+    @torch.inference_mode()
     def transcribe(self, samples: Array, language: str | None, prompt: str | None) -> list[Segment]:
         return list(self._windows(samples, 0, self._language(samples, language), prompt))
 

@@ -61,6 +61,8 @@ def serve(model: str, hear) -> None:
     for request in map(json.loads, sys.stdin):
         if request.get("task") == "detect":
             send({"language": "en", "probability": 1.0})
+        elif request.get("task") == "listen":
+            send({"probability": None})
         else:
             send(hear(request["wav"], is_trained=Path(model, WEIGHTS).is_file()))
 
