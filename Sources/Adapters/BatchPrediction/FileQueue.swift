@@ -61,9 +61,10 @@ actor FileQueue: PredictionQueue {
     }
 
     func didSend(_ items: [ModelItem], outcomes: [ModelOutcome]?, correction: ModelUsage) throws {
-        for case (let item, .answer(let answer)) in zip(items, outcomes ?? []) where writesPauses {
-            pending[item.id]?.subject.pauses = item.activity?.moved(by: item.audio?.start ?? 0).pauses(
-                around: answer.label)
+        for (item, outcome) in zip(items, outcomes ?? []) where writesPauses {
+            // A chunk without words needs its pauses too, because a person may type what the model missed.
+            let text = if case .answer(let answer) = outcome { answer.label } else { "" }
+            pending[item.id]?.subject.pauses = item.activity?.moved(by: item.audio?.start ?? 0).pauses(around: text)
         }
         for item in items {
             let start = pending[item.id]?.subject.start ?? 0

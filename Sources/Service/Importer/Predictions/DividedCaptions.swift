@@ -40,7 +40,7 @@ package struct DividedCaptions {
 
     /// Returns the captions with each task's transcript in place of its draft, or nil if all are the same.
     ///
-    /// Unchanged words keep their times.
+    /// Unchanged words keep their times, except in a place to check whose text has changed.
     package static func applying(_ corrections: CaptionCorrections, to captions: CaptionTranscript)
         -> CaptionTranscript?
     {
@@ -59,11 +59,14 @@ package struct DividedCaptions {
         for (index, parts) in shares.enumerated() {
             let time = tasks.chunks[index].time
             if let text = corrections[index] {
-                chunks.append(chunk(saying: text, during: time, timedLike: parts, pauses: pauses[index]))
+                let timing = timing(ofCorrection: text, to: parts, during: time, pauses: pauses[index])
+                chunks.append(chunk(saying: text, during: time, timing: timing, pauses: pauses[index]))
             } else {
                 // These are the remains of chunks that reach into a corrected task.
                 chunks += parts.filter { correctedRows.contains($0.row) }.map {
-                    chunk(saying: $0.text, during: $0.time.clamped(to: time), timedLike: [$0], pauses: pauses[index])
+                    chunk(
+                        saying: $0.text, during: $0.time.clamped(to: time), timing: timing(of: [$0]),
+                        pauses: pauses[index])
                 }
             }
         }
@@ -81,13 +84,25 @@ package struct DividedCaptions {
         return CaptionTranscript.Chunk(cue, words: [CaptionTranscript.Word(cue, confidence: nil)])
     }
 
-    private func chunk(
-        saying text: String, during time: Range<Double>, timedLike parts: [Utterance], pauses: [Range<Double>]
-    )
+    private func timing(of parts: [Utterance]) -> [TimedText] {
+        parts.flatMap(\.timing).filter { captions.isFromCues || $0.kind != .cue }
+    }
+
+    /// The cues of an earlier release come without pauses, and keep their times.
+    private func timing(
+        ofCorrection text: String, to parts: [Utterance], during time: Range<Double>, pauses: [Range<Double>]
+    ) -> [TimedText] {
+        guard !captions.isFromCues else { return timing(of: parts) }
+        return CorrectedWords(
+            text, during: time.lowerBound...time.upperBound, draft: timing(of: parts), pauses: pauses,
+            places: captions.places
+        ).timing
+    }
+
+    private func chunk(saying text: String, during time: Range<Double>, timing: [TimedText], pauses: [Range<Double>])
         -> CaptionTranscript.Chunk
     {
-        let timing = parts.flatMap(\.timing).filter { captions.isFromCues || $0.kind != .cue }
-        return CaptionTranscript.Chunk(
+        CaptionTranscript.Chunk(
             TimedText(text, start: time.lowerBound, end: time.upperBound, kind: .cue),
             words: timing.map { CaptionTranscript.Word($0, confidence: nil) }, pauses: pauses)
     }
