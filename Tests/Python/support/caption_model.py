@@ -79,9 +79,8 @@ def serve(folder: Path, model: str) -> None:
                 return
             time.sleep(0.02)
         if request.get("task") == "listen":
-            send({"probability": None})
-            continue
-        if request.get("task") == "detect":
+            send(value={"probability": None})
+        elif request.get("task") == "detect":
             send(value={"language": "en", "probability": 1.0})
         elif language == FAILING:
             return send(error="the model failed; try another one")
