@@ -265,6 +265,6 @@ def test_pairs_of_columns_equal_scipy(tmp_path):
 def test_columns_that_are_equal_only_in_train_name_that_split(tmp_path):
     train, test = people(300), people(100, seed=2)
     train["years"], test["years"] = train["age"], test["age"] + 1
-    report = measure(write(train, tmp_path / "train.csv"), "--test", write(test, tmp_path / "test.csv"),
+    report = measure("--train", write(train, tmp_path / "train.csv"), "--test", write(test, tmp_path / "test.csv"),
                      "--fail-on", "none", "--checks", "pairs")
     assert "'age' and 'years' are equal in every row of train" in str(report)
