@@ -230,6 +230,66 @@ def test_implausible_second_attempt_is_left_out(tmp_path, second):
     assert ([text for *_, text in cues], kinds(summary), len(sent)) == ([FIRST, THIRD], ["missing_words"], 2)
 
 
+def unnoticed_guest(pause: float) -> tuple[bytes, list[float]]:
+    """Three sentences, with a faint sound in place of the second, which the chunker does not take for speech."""
+    audio, starts = paused_speech(1, pause, pause)
+    samples = soundfile.read(io.BytesIO(audio))[0]
+    samples[int((starts[1] - 0.4) * RATE):int((starts[2] - 0.4) * RATE)] = 0
+    time = numpy.arange(int(SECONDS[SECOND] * RATE)) / RATE
+    samples[int(starts[1] * RATE):][:len(time)] = 0.005 * numpy.sin(2 * numpy.pi * 440 * time)
+    soundfile.write(file := io.BytesIO(), samples, RATE, format="WAV")
+    return file.getvalue(), starts
+
+
+@pytest.mark.parametrize(("second", "texts"), [
+    (spread(SECOND, 0.9), [FIRST, SECOND, THIRD]), ([], [FIRST, THIRD])], ids=["found", "not understood"])
+def test_voice_that_the_chunker_missed_is_heard_again_and_listed(tmp_path, second, texts):
+    audio, starts = unnoticed_guest(1.2)
+    replies = [without_the_guest(starts), reply_of(second)]
+    summary, cues, [_, again] = captioned_by_whisper(tmp_path, audio, replies, speech=0.8)
+    assert [text for _, text in cues] == texts
+    [place] = summary["places"]
+    assert place["kind"] == "missing_words"
+    assert (place["start"], place["end"]) == pytest.approx((starts[1], starts[1] + SECONDS[SECOND]), abs=0.4)
+    assert numpy.abs(again).max() > 0.4
+
+
+def test_voice_that_only_the_chunker_missed_keeps_its_words_and_its_time(tmp_path):
+    audio, starts = unnoticed_guest(1.2)
+    reply = reply_of(*map(spread, SENTENCES.values(), starts))
+    summary, cues, [_] = captioned_by_whisper(tmp_path, audio, [reply], speech=0.8)
+    assert ([text for _, text in cues], summary["places"]) == ([FIRST, SECOND, THIRD], [])
+    assert [start for start, _ in cues] == pytest.approx(starts, abs=0.3)
+
+
+@pytest.mark.parametrize("speech", [0.3, None], ids=["doubtful", "a tuned model"])
+def test_other_sound_in_a_pause_is_not_transcribed(tmp_path, speech):
+    audio, starts = unnoticed_guest(1.2)
+    summary, cues, [_] = captioned_by_whisper(tmp_path, audio, [without_the_guest(starts)], speech=speech)
+    assert ([text for _, text in cues], summary["places"]) == ([FIRST, THIRD], [])
+
+
+@pytest.mark.parametrize(("speech", "silent"), [(0.05, 1), (0.8, 0)])
+def test_chunk_without_speech_is_transcribed_only_if_the_model_hears_a_voice(tmp_path, speech, silent):
+    audio, _ = paused_speech(1, music=30)
+    replies = [reply_of(spread(FIRST, 1))] * 9
+    summary, _, sent = captioned_by_whisper(tmp_path, audio, replies, speech=speech)
+    assert summary["silent"] == silent
+    assert (sum(map(len, sent)) / 16000 < soundfile.info(io.BytesIO(audio)).duration - 1) == bool(silent)
+
+
+@pytest.mark.parametrize(("speech", "listed"), [(0.05, []), (0.3, ["missing_words"]), (None, ["missing_words"])])
+def test_scattered_notes_are_listed_unless_the_model_is_sure_that_nobody_speaks(tmp_path, speech, listed):
+    audio, [start] = paused_speech(0.5)
+    syllable = soundfile.read(io.BytesIO(audio))[0][int(start * RATE):int((start + 0.4) * RATE)]
+    notes = numpy.tile(numpy.concatenate([numpy.zeros(3 * RATE), syllable]), 5)
+    samples = numpy.concatenate([notes, numpy.zeros(2 * RATE), soundfile.read(io.BytesIO(audio))[0]])
+    soundfile.write(file := io.BytesIO(), samples, RATE, format="WAV")
+    replies = [reply_of(spread(FIRST, len(notes) / RATE + 2 + start)), reply_of()]
+    summary, cues, _ = captioned_by_whisper(tmp_path, file.getvalue(), replies, speech=speech)
+    assert ([text for _, text in cues], sorted(set(kinds(summary)))) == ([FIRST], listed)
+
+
 def test_loop_that_whisper_has_cut_itself_is_listed(tmp_path):
     audio, [start] = paused_speech(1)
     reply = reply_of(spread(FIRST, start)) | {"repeats": [{"start": 2, "end": 3.5}]}
