@@ -1,7 +1,7 @@
 // The annotator's desk. This file builds its parts and binds the keys, and `Desk` runs the tasks.
 
 import { showBar } from "./annotate/bar.js";
-import { showCaptionProgress } from "./annotate/caption-progress.js";
+import { CaptionProgress, chosenCaptions } from "./annotate/caption-progress.js";
 import { Desk } from "./annotate/desk.js";
 import { Drafts } from "./annotate/drafts.js";
 import { reloadWhenFormChanges } from "./annotate/form-changes.js";
@@ -37,14 +37,20 @@ function start() {
   usePreferencesOf(user);
   showBar(session, project);
   const drafts = new Drafts(user.id);
-  const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id ? MAX_TASKS : 0) });
-  const queue = new TaskQueue({ api, project, outbox, drafts });
+  const captions = chosenCaptions(project);
+  // The tasks that come with an answer are of any file.
+  const outbox = new Outbox(session, { take: (entry) => (entry.project === project.id && !captions ? MAX_TASKS : 0) });
+  const queue = new TaskQueue({ api, project, outbox, drafts, captions });
   const history = new AnswerHistory({ api, project, outbox });
   const taskView = new TaskView({ api, project }, screenOptions(() => desk));
   const { input, player, textContext } = taskView.screen;
   const flags = new DeskFlags({ api, path, user, textContext, container: byId("flags") });
-  taskView.onShow = (task) => flags.show(task);
-  const noTaskView = new NoTaskView({ api, project, user }, () => outbox.flush());
+  const captionProgress = captions && new CaptionProgress({ api, project, outbox, queue, captions });
+  taskView.onShow = (task) => {
+    flags.show(task);
+    captionProgress?.follow(task);
+  };
+  const noTaskView = new NoTaskView({ api, project, user, captions }, () => outbox.flush());
   const suggestions = new LateSuggestions(api);
   const tasksLeft = cameForSample(project)
     ? new SampleProgress({ api, project, outbox, queue })
@@ -53,7 +59,6 @@ function start() {
     project, outbox, queue, history, drafts, suggestions, input, player, notice, taskView, noTaskView, tasksLeft,
   });
   new OutboxView(project, outbox, history);
-  showCaptionProgress({ api, project, outbox });
   reloadWhenFormChanges({ api, project, outbox, queue });
   bindBarKeys(desk, flags, input);
   synchronize(outbox, queue, history);

@@ -207,6 +207,52 @@ def test_a_teams_label_arrives_with_its_quorum_and_counts_as_seen(service):
     assert len(others) == studio.file(job)["tasks"]["all"] - 1 and task["id"] not in [each["id"] for each in others]
 
 
+def test_naming_captions_leases_only_their_tasks_whatever_was_held(service):
+    def take(by: str = "lead", query: str = "") -> list[int]:
+        served = service.call("POST", f"{studio.root}/assignments?take=10&{query}", by=by)
+        return [each["task"]["id"] for each in [served, *served["upcoming"]]] if served else []
+
+    studio = Studio(service, "Chosen", members={"ann": "annotator"})
+    first, second = (studio.caption(talk(seed), keep_recording="true") for seed in (14, 15))
+    studio.correct(first)
+    held = take()
+    studio.correct(second)
+    source = studio.file(second)["source"]
+    own = {task["id"] for task in studio.call("GET", "tasks")["tasks"] if task["chunk"]["source"] == source}
+    chosen = take(query=f"captions={second}")
+    assert held and chosen and set(chosen) <= own and not own & set(held)
+    assert take(query=f"captions={second}") == chosen
+    assert take("ann")[0] in held
+    with refusal(403, "role"):
+        take("ann", f"captions={second}")
+    with refusal(404, "no job"):
+        take(query=f"captions={Studio(service, 'Foreign').caption(talk(14))}")
+
+
+def test_captions_say_when_they_lack_their_recordings_corrections(service):
+    studio = Studio(service, "Again")
+    first, again, other = (studio.caption(talk(seed)) for seed in (16, 16, 17))
+    studio.correct(first, talk(16))
+    assert not studio.file(again)["lacks_corrections"]
+    studio.answer(lambda _: "Mended.")
+    assert [studio.file(job)["lacks_corrections"] for job in (first, again, other)] == [False, True, False]
+    assert not studio.correct(again)["lacks_corrections"] and "Mended." in studio.words(again)
+
+
+def test_the_archive_leaves_out_a_file_until_it_has_words(service):
+    def archived() -> list[str]:
+        archive = zipfile.ZipFile(io.BytesIO(studio.download("caption-archive?format=vtt")[1]))
+        return sorted(Path(name).name for name in archive.namelist())
+
+    studio = Studio(service, "Wordless")
+    studio.caption(talk(18))
+    unheard = studio.caption(recording(["agent-pass"], 18), "unheard.wav", keep_recording="true")
+    assert archived() == ["talk.vtt"]
+    studio.correct(unheard)
+    studio.answer(lambda _: "Enter your password.")
+    assert archived() == ["talk.vtt", "unheard.vtt"]
+
+
 def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
     def runs() -> list[dict]:
         return studio.call("GET", "model/runs")["runs"]

@@ -40,8 +40,8 @@ def test_captions_are_corrected_as_tasks_and_the_download_has_the_corrections(tm
         step.locator("input[type=file]").set_input_files(screen)
         step.get_by_label("Keep the recordings").check()
         step.locator("input[type=file]").set_input_files(talk)
-        expect(page.locator("#headline")).to_contain_text("Captions are ready for 2 videos. Check")
-        expect(rows.first).to_contain_text("Speech here has no words.")
+        expect(page.locator("#headline")).to_contain_text("Captions are ready for 2 files. Check")
+        expect(rows.first).to_contain_text("Somebody may be speaking here")
         expect(rows.first.get_by_role("listitem").filter(has_text="Used for")).to_contain_text("Audio track 2")
         expect(rows.first).to_contain_text("This sounds like English, but was captioned as German.")
         expect(rows.first).not_to_contain_text(re.compile("stream|transcribed as"))
@@ -56,7 +56,7 @@ def test_captions_are_corrected_as_tasks_and_the_download_has_the_corrections(tm
         dialog.locator("input[type=file]").set_input_files(screen)
         page.wait_for_url("**/annotate/*")
         expect(page.locator("#transcript")).to_have_value(re.compile("heard"))
-        expect(page.get_by_role("list", name="Places to check")).to_contain_text("Speech here has no words.")
+        expect(page.get_by_role("list", name="Places to check")).to_contain_text("Somebody may be speaking here")
         expect(page.get_by_role("button", name="Play word")).to_be_visible()
         expect(page.locator("#goal")).to_contain_text("0 of 1 task corrected")
         assert not faults_of(page)
@@ -76,4 +76,52 @@ def test_captions_are_corrected_as_tasks_and_the_download_has_the_corrections(tm
         page.wait_for_url("**/annotate/*")
         expect(page.locator("#goal")).to_contain_text("Talk.wav")
         expect(page.locator("#transcript")).to_have_value(re.compile("heard"))
+        page.close()
+
+
+def test_each_row_opens_its_own_task_and_says_which_corrections_it_has(tmp_path, new_page):
+    sounds = {"A.wav": recording(["conf-getpin"], 3), "B.wav": recording(["agent-pass"], 4)}
+    with deployment(tmp_path, "sqlite", **speech_stand_in.install(tmp_path / "python")) as service:
+        project = Dictation(service, policy="1/1")
+        project.call("PUT", "model", {"api": "transcriptions", "name": BASE, "automatic": False})
+        for name in ("A.wav", "B.wav", "B.wav"):
+            project.call("POST", "captions", sounds[name], filename=name, keep_recording="true")
+        page = new_page(service.visitor.base)
+        log_in(page, "lead", f"{project.root}/speech")
+        rows, goal = page.locator("#captions .caption-files > li"), page.locator("#goal")
+        first, second, again = (rows.nth(number) for number in range(3))
+
+        # A draft keeps the task leased.
+        first.get_by_role("button", name="Correct").click()
+        page.locator("#transcript").fill("Unfinished")
+        page.get_by_role("link", name="Back to the captions").click()
+        expect(first).to_contain_text("0 of 1 task corrected")
+        expect(first).not_to_contain_text("has your corrections")
+        second.get_by_role("button", name="Correct").click()
+        expect(goal).to_contain_text("B.wav")
+        expect(page.locator("#transcript")).to_have_value(re.compile("heard"))
+        page.locator("#transcript").fill(CORRECTED)
+        page.keyboard.press("Enter")
+        expect(goal).to_contain_text("are corrected")
+        expect(page.get_by_role("link", name="Label other tasks")).to_be_visible()
+
+        page.get_by_role("link", name="Back to the captions").click()
+        expect(second).to_contain_text("1 of 1 task corrected. The download has your corrections.")
+        expect(again).to_contain_text("do not have the corrections yet")
+        again.get_by_role("button", name="Add the corrections").click()
+        expect(again).to_contain_text("The download has your corrections.")
+
+        again.get_by_role("button", name="Remove").click()
+        expect(page.get_by_role("dialog").get_by_role("link")).to_contain_text("erase the recording")
+        assert not faults_of(page)
+        page.get_by_role("button", name="Remove only the captions").click()
+        expect(rows).to_have_count(2)
+
+        first.get_by_role("button", name="Continue correcting").click()
+        expect(page.locator("#transcript")).to_have_value("Unfinished")
+        expect(goal).to_contain_text("A.wav")
+        # Undo returns to the answer about the other file.
+        page.locator("#undo").click()
+        expect(page.locator("#transcript")).to_have_value(CORRECTED)
+        expect(goal).to_be_hidden()
         page.close()

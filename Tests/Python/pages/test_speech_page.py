@@ -132,7 +132,7 @@ def test_a_wrong_language_is_shown_where_people_work_and_can_be_corrected(site, 
 
 def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
     page = open_state("captions")
-    expect(page.locator("#headline")).to_contain_text("2 of your 5 videos")
+    expect(page.locator("#headline")).to_contain_text("2 of your 5 files")
     expect(page.get_by_text("Oven.mp4 has no audio.")).to_be_visible()
     page.route("**/captions?*", lambda route: route.fulfill(json=caption(906, "Übung 2", "queued")))
     page.route("**/captions/902", lambda route: route.fulfill(status=204))
@@ -144,11 +144,11 @@ def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
 
 def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(open_state):
     page = open_state("captions-to-check")
-    expect(page.locator("#headline")).to_contain_text("4 of your 5 videos. Check 7 places")
+    expect(page.locator("#headline")).to_contain_text("4 of your 5 files. Check 7 places")
     interview, screen, jingle, starter, crumb = page.locator("#captions .caption-files > li").all()
     for row, texts in [
         (interview, [f"{DAMAGED.capitalize()}.", "Recording kept"]),
-        (interview, ["0:31–0:40 Speech here has no words.", "see 2 more"]),
+        (interview, ["0:31–0:40 Somebody may be speaking here", "see 2 more"]),
         (screen, ["<b>Desktop</b> · no speech", "Microphone · English · about 9 minutes of speechUsed for these"]),
         (jingle, ["no words were heard"]), (starter, ["3 of 12 tasks corrected", "Continue correcting"]),
     ]:

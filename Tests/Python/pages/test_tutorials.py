@@ -161,7 +161,7 @@ def caption_a_folder(tutorial, page):
     page.get_by_label("Keep the recordings").check()
     choose_folder(tutorial, page, folder)
     expect(page.locator("#captions")).to_contain_text("Left out: notes.txt")
-    expect(page.locator("#headline")).to_contain_text("Captions are ready for 1 video", timeout=MODEL_PATIENCE)
+    expect(page.locator("#headline")).to_contain_text("Captions are ready for 1 file", timeout=MODEL_PATIENCE)
     expect(page.locator("#captions li").first).to_contain_text("Your own model")
     page.get_by_role("button", name="Read").click()
     expect(page.get_by_role("dialog").get_by_role("listitem").first).to_contain_text("0:0")

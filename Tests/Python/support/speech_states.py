@@ -58,7 +58,7 @@ def caption(id: int, stem: str, state: str, detected: str | None = None, **of_jo
         "group": None, "licence": None, "consent": None,
         "model": OWN, "language": "en", "detected_language": detected, "cues": 80 if state == "done" else None,
         "warnings": [], "places": [], "track": None, "tracks": [], "keeps_recording": False, "source": None,
-        "tasks": None, "all_chunks": False}
+        "tasks": None, "all_chunks": False, "lacks_corrections": False}
 
 
 CAPTIONS = [

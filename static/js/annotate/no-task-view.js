@@ -11,13 +11,15 @@ export class NoTaskView {
   #api;
   #project;
   #user;
+  #isForOneFile;
   #onCheck;
   #container = byId("no-task");
   #request = null;
   #workerNotice;
 
   /** @param {() => void} onCheck asks for a task now */
-  constructor({ api, project, user }, onCheck) {
+  constructor({ api, project, user, captions }, onCheck) {
+    this.#isForOneFile = Boolean(captions);
     this.#user = user;
     this.#api = api;
     this.#project = project;
@@ -50,10 +52,12 @@ export class NoTaskView {
     const [pending, counts, ...jobLists] = await request;
     const work = pending?.projects.find(({ project }) => project === this.#project.id);
     const hasSeenAnswers = work?.labeling === "done" && counts?.tasks.open > 0 && (await this.#hasSeenAnswers(counts.tasks.open));
+    const skipped = this.#isForOneFile && (await get(`${path}/task-search/counts?skipped=true`));
     if (request !== this.#request) return;
     const isCutting = jobLists.some((list) => list?.jobs.some(({ kind }) => kind === "chunk"));
     const state = isCutting ? "cutting" : this.#state(work ?? {}, counts?.tasks, hasSeenAnswers);
     const steps = this.#nextSteps(state, work?.contested ?? 0, counts?.tasks);
+    if (state === "file" && skipped?.counts.open > 0) steps.push(this.#serveSkippedButton());
     if (steps.length === 0) steps.push(projectsLink(""));
     steps[0].classList.add("primary");
     const values = { count: counts?.tasks.open ?? 0, needed: Number.parseInt(this.#project.policy, 10) };
@@ -65,7 +69,7 @@ export class NoTaskView {
 
   /** `tasks` has the project's counts if the user leads it, and must then learn why tasks are still open. */
   #state({ labeling, withheld }, tasks, hasSeenAnswers) {
-    if (!["done", "empty"].includes(labeling)) return "waiting";
+    if (!["done", "empty"].includes(labeling)) return this.#isForOneFile ? "file" : "waiting";
     if (withheld > 0) return "withheld";
     if (labeling === "empty" || !tasks || tasks.open === 0) return labeling;
     if (hasSeenAnswers) return "seen";
@@ -95,6 +99,7 @@ export class NoTaskView {
       mayOpen(project, page) && element("a", { class: "button", href: pageURL(project, page, query) }, text);
     const needsPeople = state === "short-of-quorum";
     return [
+      state === "file" && link("annotate", t("desk.none.other-tasks")),
       state === "withheld" && link("review", t("flags.decide"), { show: "flags" }),
       contested > 0 && link("review", t("desk.none.settle"), { show: "contested" }),
       needsPeople && link("people", t("start.invite")),

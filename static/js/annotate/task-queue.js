@@ -29,19 +29,24 @@ export class TaskQueue extends EventTarget {
   isExhausted = false;
   /** Whether the lease on the first task has ended. */
   hasLostLease = false;
+  /** @type {Set<number>} the IDs of all tasks that the server has listed */
+  served = new Set();
 
   #api;
   #path;
+  #query;
   #outbox;
   #drafts;
   #timer = 0;
   #isRefreshing = false;
   #lastActivity = Date.now();
 
-  constructor({ api, project, outbox, drafts }) {
+  /** With `captions`, only the tasks of that caption file are asked for. */
+  constructor({ api, project, outbox, drafts, captions }) {
     super();
     this.#api = api;
     this.#path = `/projects/${project.id}/assignments`;
+    this.#query = new URLSearchParams({ take: MAX_TASKS, ...(captions && { captions }) });
     this.#outbox = outbox;
     this.#drafts = drafts;
     outbox.addEventListener("sent", ({ detail: { entry, result } }) => {
@@ -78,7 +83,7 @@ export class TaskQueue extends EventTarget {
     const { revision } = this.#outbox;
     let served;
     try {
-      served = await this.#api.post(`${this.#path}?take=${MAX_TASKS}`);
+      served = await this.#api.post(`${this.#path}?${this.#query}`);
     } catch (error) {
       return this.#fail(error);
     } finally {
@@ -111,6 +116,7 @@ export class TaskQueue extends EventTarget {
       task,
       returned,
     }));
+    for (const { task } of listed) this.served.add(task.id);
     const lastActions = new Map(this.#outbox.pending.map(({ assignment, action }) => [assignment, action]));
     const has = (list, held) => list.some(({ assignment }) => assignment === held.assignment);
     const isHeld = (held) => has(listed, held) || lastActions.has(held.assignment);

@@ -44,6 +44,16 @@ export class CaptionCorrections {
   }
 
   /**
+   * Joins a file to the tasks that the project has for its recording, without opening them.
+   *
+   * @param {CaptionFile} file
+   */
+  async adopt({ id }) {
+    await this.#page.api.upload(`${this.#page.path}/captions/${id}/tasks`, new Blob(), () => {});
+    await this.#refresh();
+  }
+
+  /**
    * Leads to the labeling page as soon as the awaited file has tasks.
    *
    * @param {CaptionFile[]} captions

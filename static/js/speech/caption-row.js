@@ -9,7 +9,7 @@ import { languageName } from "../sources/languages.js";
 import { rowAction } from "../ui/row-action.js";
 import { line } from "../ui/section.js";
 import { isActive } from "../versions/verdict.js";
-import { warningsOf } from "./caption-warnings.js";
+import { warningsOf, whyEmpty } from "./caption-warnings.js";
 import { modelName, paragraph, roughTime } from "./parts.js";
 import { hasCaptions, isBeingCut, openPlaces } from "./state.js";
 
@@ -19,6 +19,7 @@ import { hasCaptions, isBeingCut, openPlaces } from "./state.js";
  * @typedef {object} Commands
  * @property {() => unknown} read
  * @property {() => unknown} correct
+ * @property {() => unknown} addCorrections
  * @property {() => unknown} download
  * @property {() => unknown} remove
  * @property {() => unknown} useAllChunks
@@ -51,7 +52,7 @@ export function captionRow(file, { name, project, trainings }, commands) {
     hasCaptions(file) && download,
     action(t(isActive(job) ? "common.cancel" : "speech.remove"), commands.remove),
   );
-  const notes = [warningNote(file, action, commands), placeNote(file), trackNote(file, action, commands)];
+  const notes = [correctionsNote, warningNote, placeNote, trackNote].map((noteOn) => noteOn(file, action, commands));
   return line(element("bdi", {}, title), remark(file, trainings), buttons, notes);
 }
 
@@ -63,10 +64,16 @@ function remark(file, trainings) {
   if (job.state !== "done") return t(`job-state.${job.state === "running" ? "transcribing" : job.state}`);
   if (file.cutFailure) return element("bdi", { class: "error", role: "alert" }, t("speech.captions.not-cut", { reason: file.cutFailure }));
   if (isBeingCut(file)) return element("b", { role: "status" }, t("speech.captions.cutting"));
-  if (tasks) return element("b", {}, t("speech.captions.corrected", { settled: tasks.settled, count: tasks.all }));
-  if (!hasCaptions(file)) return element("b", { class: "needs-look" }, t("speech.captions.empty"));
+  if (tasks) return element("b", {}, progressText(tasks));
+  if (!hasCaptions(file)) return element("b", { class: "needs-look" }, whyEmpty(file));
   const origin = t("speech.captions.from", { name, model: modelName(model, trainings) });
   return file.keeps_recording ? `${origin} · ${t("speech.captions.has-recording")}` : origin;
+}
+
+/** @param {{all: number, settled: number}} tasks */
+function progressText({ all, settled }) {
+  const progress = t("speech.captions.corrected", { settled, count: all });
+  return settled > 0 ? `${progress} ${t("speech.captions.has-corrections")}` : progress;
 }
 
 /** @type {(file: CaptionFile, project: object, action: Action, commands: Commands) => HTMLElement | false} */
@@ -77,6 +84,13 @@ function correctButton(file, project, action, { correct }) {
   if (tasks.settled < tasks.all) return action(t("speech.captions.continue"), correct);
   const href = pageURL(project, "tasks", { source });
   return element("a", { class: "button quiet small", href }, t("speech.captions.see-tasks"));
+}
+
+/** @type {(file: CaptionFile, action: Action, commands: Commands) => HTMLElement | false} */
+function correctionsNote(file, action, { addCorrections }) {
+  if (!file.lacks_corrections) return false;
+  const add = action(t("speech.captions.add-corrections"), addCorrections);
+  return note("warn", paragraph(t("speech.captions.lacks-corrections")), flexRow(add));
 }
 
 /** @type {(file: CaptionFile, action: Action, commands: Commands) => HTMLElement | false} */

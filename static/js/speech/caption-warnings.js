@@ -17,9 +17,20 @@ const OTHER_LANGUAGE = patternOf(
 const NO_SPEECH = patternOf(
   serverMessage("no speech was found, so it has no words; if it has a song or a faint voice, start over with {0}"),
 );
+const NO_WORDS = patternOf(serverMessage("the model heard no speech"));
 
 /**
- * Returns a file's warnings as sentences, except for those that its list of tracks replaces.
+ * Says why a file has no captions.
+ *
+ * @param {import("./state.js").CaptionFile} file
+ */
+export function whyEmpty({ warnings, places }) {
+  if (places.length > 0) return t("speech.captions.empty-with-speech");
+  return t(warnings.some((warning) => NO_SPEECH.test(warning)) ? "speech.captions.no-speech" : "speech.captions.empty");
+}
+
+/**
+ * Returns a file's warnings as sentences, except for those that its list of tracks or `whyEmpty` replaces.
  *
  * @param {import("./state.js").CaptionFile} file
  */
@@ -28,7 +39,7 @@ export function warningsOf({ warnings, tracks, language, detected_language: dete
   const others = warnings.flatMap((warning) => {
     if (languages && OTHER_LANGUAGE.test(warning)) return [];
     if (tracks.length > 1 && ABOUT_TRACKS.some((pattern) => pattern.test(warning))) return [];
-    if (NO_SPEECH.test(warning)) return t("speech.captions.no-speech");
+    if (NO_SPEECH.test(warning) || NO_WORDS.test(warning)) return [];
     return warning.charAt(0).toUpperCase() + warning.slice(1) + (/[.?!؟]$/.test(warning) ? "" : ".");
   });
   return languages ? [...others, t("speech.captions.other-language", languages)] : others;

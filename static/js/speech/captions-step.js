@@ -1,9 +1,11 @@
 import { byId, element, renderIfChanged, stack } from "../dom.js";
+import { pageURL } from "../frame/project-nav.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
 import { isLocal } from "../model/local-models.js";
 import { sortOf } from "../sources/file-sorts.js";
+import { confirmed } from "../ui/confirm.js";
 import { dropZone } from "../ui/drop-zone.js";
 import { filesIn } from "../ui/folders.js";
 import { Notice } from "../ui/notice.js";
@@ -116,18 +118,35 @@ export class CaptionsStep {
 
   /** @type {(file: CaptionFile, trainings: State["trainings"]) => HTMLElement} */
   #row(file, trainings) {
-    const { api, path, project } = this.#page;
+    const { project } = this.#page;
     const baseModel = trainings.find(({ model }) => model === file.model)?.base_model ?? file.model;
     return captionRow(file, { name: this.#downloads.nameOf(file), project, trainings }, {
       read: () => readCaptions(this.#page, file),
       correct: () => this.#corrections.start(file, this.#uploads.sent.get(file.id)),
+      addCorrections: () => this.#corrections.adopt(file),
       download: () => this.#downloads.download(file),
-      remove: () => api.deleteIfPresent(`${path}/captions/${file.id}`).then(this.#refresh),
+      remove: () => this.#remove(file),
       // A trained model knows only the language that it learned.
       useLanguage: (language) => this.#redo(file, { language, model: baseModel }),
       useAllChunks: () => this.#redo(file, { all_chunks: true }),
       useTrack: (track) => this.#redo(file, { track }),
     });
+  }
+
+  /**
+   * Asks first if the file has become tasks, because removing is easily taken for erasing.
+   *
+   * @param {CaptionFile} file
+   */
+  async #remove({ id, filename: name, source }) {
+    const { api, path, project } = this.#page;
+    if (source !== null) {
+      const link = element("a", { href: pageURL(project, "sources") }, t("speech.captions.remove-erase"));
+      const text = [t("speech.captions.remove-stays"), link];
+      if (!(await confirmed(t("speech.captions.remove-title", { name }), text, t("speech.captions.remove-only")))) return;
+    }
+    await api.deleteIfPresent(`${path}/captions/${id}`);
+    await this.#refresh();
   }
 
   /**
@@ -141,10 +160,13 @@ export class CaptionsStep {
     // Captions that somebody has begun to correct stay beside the new ones.
     const send = (/** @type {File} */ video) => this.#uploads.add(video, options, tasks ? undefined : id);
     const held = this.#uploads.sent.get(id);
-    if (held) return send(held);
+    const isReplaced = hasCaptions(file) && !tasks;
+    if (held && !isReplaced) return send(held);
     requestFile({
       title: t("speech.captions.redo-title"),
-      reason: t("speech.captions.redo-needs", { name }),
+      reason: t(file.keeps_recording ? "speech.captions.redo-needs-kept" : "speech.captions.redo-needs", { name }),
+      consequence: isReplaced ? t("speech.captions.redo-replaces") : undefined,
+      held,
       use(video) {
         if (video.name !== name) throw new Error(t("speech.captions.other-file", { chosen: video.name, name }));
         send(video);

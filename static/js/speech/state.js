@@ -25,8 +25,8 @@ import { isActive } from "../versions/verdict.js";
  *   detected_language: string | null, cues: number | null, group: string | null, licence: string | null,
  *   consent: string | null, warnings: string[], places: import("../player/places.js").Place[], track: number | null,
  *   tracks: Track[], keeps_recording: boolean, source: number | null,
- *   tasks: {all: number, settled: number} | null, all_chunks: boolean, cutFailure?: string}} CaptionFile the page adds
- *   `cutFailure` if the file's source has failed
+ *   tasks: {all: number, settled: number} | null, all_chunks: boolean, lacks_corrections: boolean,
+ *   cutFailure?: string}} CaptionFile the page adds `cutFailure` if the file's source has failed
  * @typedef {{index: number, title: string | null, language: string | null, speech_seconds: number}} Track
  * @typedef {"suggestions" | "training" | "captions"} StepName
  */
@@ -86,12 +86,13 @@ export function isBeingCut({ source, tasks, cutFailure }) {
 }
 
 /**
- * Returns a file's places to check, or none once all of its tasks are corrected.
+ * Returns a file's places to check, or none if it has no words or all of its tasks are corrected.
  *
  * @param {CaptionFile} file
  */
-export function openPlaces({ places, tasks }) {
-  return tasks?.all && tasks.settled >= tasks.all ? [] : places;
+export function openPlaces(file) {
+  const { places, tasks } = file;
+  return !hasCaptions(file) || (tasks?.all && tasks.settled >= tasks.all) ? [] : places;
 }
 
 /** @param {Training[]} trainings */

@@ -24,8 +24,8 @@ let playing = null;
 export function resultHeadline({ outcome, leaning, only_these_recordings: isNarrow, ...counts }, testSeconds) {
   const time = roughTime(testSeconds);
   if (leaning) return [t(`speech.result.leaning-${leaning}`), t("speech.result.few-clips", { time })];
-  if (outcome === "unclear") return [t("speech.result.unclear"), t("speech.result.luck", { time })];
   const fewer = counts.errors_before - counts.errors_after;
+  if (outcome === "unclear") return [t("speech.result.unclear"), t(`speech.result.${fewer ? "luck" : "tested"}`, { time })];
   // Rounded down, so that 100% means that no mistake is left.
   const share = formatPercent(Math.floor((100 * fewer) / counts.errors_before) / 100);
   const scope = isNarrow ? "-here" : "";
@@ -34,6 +34,7 @@ export function resultHeadline({ outcome, leaning, only_these_recordings: isNarr
 
 /** @param {Result} result */
 export function errorSentence(result) {
+  if (result.errors_after === result.errors_before) return t("speech.errors.same", errorRates(result));
   return t(`speech.errors.${result.leaning ?? result.outcome}`, errorRates(result));
 }
 

@@ -66,9 +66,12 @@ export class TrainingStep {
     else if (training?.model && training.result) this.#showResult(state, training, training.result, isLeading);
     else this.#showPlan(state, training, isLeading);
     const stored = state.trainings.filter(({ model }) => model !== null && (isLeading || !training?.model));
-    renderIfChanged(this.#models, stored, () => stored.length > 0 && folded(
+    const tested = isLeading ? training?.id : undefined;
+    /** @param {Training} each */
+    const seeTest = ({ id }) => (id === tested ? muted(t("speech.test-above")) : this.#openButton("speech.see-test", id));
+    renderIfChanged(this.#models, [stored, tested], () => stored.length > 0 && folded(
       t("speech.models"),
-      modelList(this.#page, stored, () => this.#open(null), ({ id }) => this.#openButton("speech.see-test", id)),
+      modelList(this.#page, stored, () => this.#open(null), seeTest),
       muted(t("speech.download-hint")),
     ));
   }

@@ -1,3 +1,4 @@
+import { element } from "../dom.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { confirmed } from "../ui/confirm.js";
@@ -15,7 +16,9 @@ const COUNTS = ["sources", "chunks", "answers", "predictions", "examples", "capt
 export async function erase({ api, path }, subject, name) {
   // Without `confirm`, the request is a dry run that only counts.
   const preview = await api.post(`${path}/erasures`, subject);
-  const warnings = [t("erasure.preview", { counts: describeErasure(preview) }), t("erasure.final")];
+  const warnings = [t("erasure.preview", { counts: describeErasure({ ...preview, models: 0 }) })];
+  if (preview.models > 0) warnings.push(element("b", {}, t("erasure.models", { count: preview.models })));
+  warnings.push(t("erasure.final"));
   if (preview.examples > 0) warnings.push(t("erasure.versions"));
   if ("speaker" in subject && preview.captions > 0) warnings.push(t("erasure.unnamed-captions"));
   if (preview.unread_files) warnings.push(t("erasure.unread"));
