@@ -119,7 +119,9 @@ export class TaskQueue extends EventTarget {
     for (const { task } of listed) this.served.add(task.id);
     const lastActions = new Map(this.#outbox.pending.map(({ assignment, action }) => [assignment, action]));
     const has = (list, held) => list.some(({ assignment }) => assignment === held.assignment);
-    const isHeld = (held) => has(listed, held) || lastActions.has(held.assignment);
+    // An undone answer about another file is held, but not listed.
+    const isOfOtherFile = (held) => this.#query.has("captions") && !this.served.has(held.task.id);
+    const isHeld = (held) => has(listed, held) || lastActions.has(held.assignment) || isOfOtherFile(held);
     const isFinished = (held) => FINISHING_ACTIONS.has(lastActions.get(held.assignment));
     const added = listed.filter((held) => !has(this.tasks, held) && !isFinished(held));
     const rest = [...this.tasks.slice(1).filter(isHeld), ...added];
