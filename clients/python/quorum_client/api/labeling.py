@@ -284,14 +284,16 @@ class LabelingAPI(Resource):
         response = self._transport.request("POST", f"/api/v1/projects/{project}/annotations/{annotation}/return", body)
         return cast(AnswerReturn, response.body)
 
-    def take_task(self, project: int, *, take: int | None = None) -> Served | None:
+    def take_task(self, project: int, *, take: int | None = None, captions: int | None = None) -> Served | None:
         """Lease the next task to answer.
 
         `POST /api/v1/projects/{project}/assignments`
         Project members with one of these roles: annotator, reviewer, manager, owner. API tokens need the scope
         annotate.
         """
-        response = self._transport.request("POST", f"/api/v1/projects/{project}/assignments", query={"take": take})
+        response = self._transport.request(
+            "POST", f"/api/v1/projects/{project}/assignments", query={"take": take, "captions": captions}
+        )
         return cast(Served | None, response.body)
 
     def release_tasks(self, project: int, body: ReleaseTasksRequest) -> Headers:

@@ -212,7 +212,7 @@ class ModelsAPI(Resource):
         max_line_length: int | None = None,
         max_lines: int | None = None,
     ) -> Iterator[bytes]:
-        """Download all finished captions as a zip archive.
+        """Download all finished captions that have words as a zip archive.
 
         `GET /api/v1/projects/{project}/caption-archive`
         Project members with one of these roles: manager, owner. API tokens need the scope read.

@@ -430,6 +430,7 @@ class CaptionFile(TypedDict):
     group: str | None
     job: Job
     keeps_recording: bool
+    lacks_corrections: bool
     language: str | None
     licence: str | None
     model: str
