@@ -48,6 +48,15 @@ def hear_short_sounds(wav: str, is_trained: bool) -> dict:
     return {"text": "".join(word["word"] for word in words), "words": words}
 
 
+def hear_script(wav: str, is_trained: bool) -> dict:
+    """Hears the words in the file `$SCRIPT` if the audio lasts for that file's `seconds`, and otherwise nothing."""
+    script = json.loads(Path(os.environ["SCRIPT"]).read_text())
+    with wave.open(io.BytesIO(base64.b64decode(wav))) as file:
+        is_whole = abs(file.getnframes() / file.getframerate() - script["seconds"]) < 0.05
+    words = [{"word": f" {word}", "start": start, "end": end} for word, start, end in script["words"] if is_whole]
+    return {"text": "".join(word["word"] for word in words), "words": [word | {"probability": 0.9} for word in words]}
+
+
 def serve(model: str, hear) -> None:
     """Speaks the lines of `ModelRuntime/host.py`. The server asks for the model "Python" to see what is installed."""
 
