@@ -9,7 +9,7 @@ package struct TrainingCost: Sendable {
     static let clipsPerStep = 2
     /// What whisper-tiny takes for a clip on one core with AVX2.
     private static let secondsToLearn = 2.3
-    private static let secondsToTranscribe = 4.0
+    private static let secondsToTranscribe = 3.2
     private static let secondsToLoad = 15.0
     /// The features of a clip, in the export and in the loader's cache.
     private static let bytesPerClipAndMelBin = 2 * 3000 * 4
