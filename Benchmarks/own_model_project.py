@@ -64,9 +64,9 @@ class Project:
         """Trains with the defaults, and returns the finished training. If the gate stops it, trains anyway."""
         trainings = self._call("GET", "trainings")["trainings"]
         latest = trainings[0] if trainings else self._call("POST", "trainings", {})
-        if self._ended(f"trainings/{latest['id']}")["job"]["state"] == "failed":
+        if self._ended("trainings", latest["id"])["job"]["state"] == "failed":
             latest = self._call("POST", "trainings", {"reason": "Some menus share recorded phrases."})
-        return self._finished(f"trainings/{latest['id']}")
+        return self._finished("trainings", latest["id"])
 
     def download_model(self, training: Mapping[str, Any], folder: Path) -> Path:
         zipfile.ZipFile(io.BytesIO(self._download(f"trainings/{training['id']}/model"))).extractall(folder)
@@ -82,7 +82,7 @@ class Project:
         return {name: self._captions(jobs[name]) for name in recordings}
 
     def _captions(self, job: int) -> Captions:
-        file = self._finished(f"captions/{job}")
+        file = self._finished("captions", job)
         text = self._download(f"captions/{job}/file?format=txt").decode() if file["cues"] else ""
         return Captions(text, file["places"])
 
@@ -93,17 +93,17 @@ class Project:
         archive = zipped({name: wav(clip) for name, clip in clips.items()} | {"metadata.jsonl": "\n".join(rows)})
         self._call("POST", "imports", archive, filename="clips.zip", **{"as": "annotations"})
 
-    def _ended(self, path: str) -> dict[str, Any]:
+    def _ended(self, kind: str, job: int) -> dict[str, Any]:
         while True:
-            resource: dict[str, Any] = self._call("GET", path)
+            resource: dict[str, Any] = next(each for each in self._call("GET", kind)[kind] if each["id"] == job)
             if resource["job"]["state"] not in ("queued", "running"):
                 return resource
             time.sleep(2)
 
-    def _finished(self, path: str) -> dict[str, Any]:
-        resource = self._ended(path)
+    def _finished(self, kind: str, job: int) -> dict[str, Any]:
+        resource = self._ended(kind, job)
         if resource["job"]["state"] != "done":
-            sys.exit(f"{path} did not finish: {resource['job']['failure']}")
+            sys.exit(f"Job {job} did not finish: {resource['job']['failure']}")
         return resource
 
     def _call(self, method: str, path: str, body: object = None, **query: str) -> Any:
