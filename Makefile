@@ -1,7 +1,7 @@
 # Each target first installs what it needs (scripts/setup.sh).
 .PHONY: help demo test test-full check test-all test-races test-readers test-spark test-install screenshots serve build
 .PHONY: package image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
-.PHONY: bench-daily bench-move bench-pages bench-ratios bench-rules bench-scale bench-server bench-spark chaos docs
+.PHONY: bench-daily bench-move bench-pages bench-ratios bench-rules bench-scale bench-server bench-spark bench-whisper chaos docs
 
 SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
@@ -71,6 +71,12 @@ bench-audio: ## Pauses found in an hour of speech, compared with ffmpeg, pydub, 
 	@.venv/bin/pip install --quiet --disable-pip-version-check --requirement Benchmarks/requirements.txt
 	@scripts/build.sh release
 	@.venv/bin/python Benchmarks/pauses.py
+
+bench-whisper: ## Captions of whisper-tiny before and after training, compared with faster-whisper; music and noise
+	@scripts/setup.sh
+	@Tests/Readers/install.sh faster-whisper
+	@scripts/build.sh release
+	@.venv/bin/python Benchmarks/own_model.py "$$(mktemp -d)" --peer .venv/readers/faster-whisper
 
 bench-export: ## Features, tar and Parquet, compared with transformers, webdataset and datasets; memory (EXPORT_GB=20)
 	@scripts/setup.sh
