@@ -102,7 +102,7 @@ class Results:
 
     def _at(self, place: Mapping[str, Any], recording: Recording, text: str) -> tuple[int, int]:
         """Returns the numbers of words and of errors in the utterances that a place touches."""
-        errors_by_utterance = self._scorer.errors_by_utterance(recording, text)
+        errors_by_utterance = self._scorer.errors_by_utterance(recording, text) if recording.utterances else []
         touched = [
             (len(self._scorer.words(utterance.text)), errors)
             for utterance, errors in zip(recording.utterances, errors_by_utterance, strict=True)
@@ -141,7 +141,7 @@ def measure(voice: Voice, sounds: Recordings, peer: Path, folder: Path) -> None:
     results.report_comparison("another voice", other_voice)
     results.report_repeats()
     results.report_mixtures(mixtures)
-    results.report_places(speech)
+    results.report_places({**speech, **sounds})
     results.report_sounds(sounds)
 
 

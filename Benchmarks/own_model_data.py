@@ -87,10 +87,10 @@ def unpacked(package: str, folder: Path) -> Path:
 def decode(files: Sequence[Path]) -> None:
     """Writes each file's samples beside it. One ffmpeg takes all files, because its start costs more than a prompt."""
     files = [file for file in files if not file.with_suffix(".f32").exists()]
-    inputs = [part for file in files for part in ("-i", str(file))]
-    options = ["-ac", "1", "-ar", str(RATE), "-f", "f32le"]
-    outputs = [
-        part for index, file in enumerate(files) for part in ("-map", f"{index}:a", *options, file.with_suffix(".f32"))]
+    inputs, outputs = [], []
+    for index, file in enumerate(files):
+        inputs += ["-i", str(file)]
+        outputs += ["-map", f"{index}:a", "-ac", "1", "-ar", str(RATE), "-f", "f32le", str(file.with_suffix(".f32"))]
     if files:
         subprocess.run(["ffmpeg", "-v", "error", *inputs, *outputs], check=True)
 

@@ -52,7 +52,8 @@ class Scorer:
         return len(LOOP.findall(f" {' '.join(self.words(transcript))} "))
 
     def copies(self, phrase: str, transcript: str) -> int:
-        return len(re.findall(rf"\b{' '.join(self.words(phrase))}\b", " ".join(self.words(transcript))))
+        """Counts a phrase by its last word, so that a copy with a misheard word still counts."""
+        return self.words(transcript).count(self.words(phrase)[-1])
 
 
 def paired_difference(errors: Sequence[int], other_errors: Sequence[int], words: int) -> str:
