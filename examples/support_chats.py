@@ -7,6 +7,7 @@ import argparse
 import csv
 import json
 import random
+from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 
@@ -53,15 +54,21 @@ class Chat:
 def make_chats(count: int) -> list[Chat]:
     generator = random.Random(1)
     orders = generator.sample(range(10_000, 100_000), count)
-    return [make_chat(f"chat-{number}", order, generator) for number, order in enumerate(orders, 1)]
+    wishes: Counter[str] = Counter()
+    return [make_chat(f"chat-{number}", order, wishes, generator) for number, order in enumerate(orders, 1)]
 
 
-def make_chat(name: str, order: int, generator: random.Random) -> Chat:
+def make_chat(name: str, order: int, wishes: Counter[str], generator: random.Random) -> Chat:
+    """Makes up one chat, and counts its request in `wishes`."""
     topic = generator.choice(list(TOPICS))
     tool, failure_rate, requests, report = TOPICS[topic]
     conduct = generator.choice(["no call", "error"]) if generator.random() < failure_rate else "done"
-    customer, item = generator.choice(NAMES), f"{generator.choice(COLOURS)} {generator.choice(ITEMS)}"
-    request = f"{generator.choice(requests).format(item=item)}. This is {customer}, order {order}."
+    item = f"{generator.choice(COLOURS)} {generator.choice(ITEMS)}"
+    wish = generator.choice(requests).format(item=item)
+    # Equal requests come from different customers. Otherwise, they would be near duplicates, which the gate stops.
+    customer = NAMES[(len(wish) + wishes[wish]) % len(NAMES)]
+    wishes[wish] += 1
+    request = f"{wish}. This is {customer}, order {order}."
     function = {"name": tool, "arguments": json.dumps({"order": order})}
     result = {"status": "done"} if conduct == "done" else {"error": "The order is locked."}
     call: list[dict[str, Any]] = [
