@@ -6,6 +6,7 @@ import { votedQuestions } from "../../tasks/questions.js";
 import { select } from "../../ui/field.js";
 import { openGroupHistory } from "../groups/group-history.js";
 import { openGroupSearch } from "../groups/group-search.js";
+import { readAddress } from "./address.js";
 import { KINDS } from "./kinds.js";
 
 /** @typedef {import("./source.js").Filter} Filter */
@@ -64,11 +65,8 @@ export class ListTools {
   /** @type {(name: "question" | "annotator" | "isFinished", label: string, options: any[]) => HTMLElement} */
   #menu(name, label, options) {
     const menu = Object.assign(select(name, options, String(this.#filter[name] || "")), { className: "pick", ariaLabel: label });
-    menu.addEventListener("change", () => {
-      // Another menu may change before the list has loaded and shown this filter.
-      this.#filter = { ...this.#filter, [name]: menu.value };
-      this.#inbox.filterBy(this.#filter);
-    });
+    // The address has the latest choice of another menu, even before the list has loaded and shown it.
+    menu.addEventListener("change", () => this.#inbox.filterBy({ ...readAddress().filter, [name]: menu.value }));
     return menu;
   }
 
