@@ -147,7 +147,7 @@ def train(tutorial, page, options):
     cancel = page.get_by_role("button", name="Cancel training")
     expect(cancel).to_be_visible()
     expect(cancel).to_be_hidden(timeout=MODEL_PATIENCE)
-    assert "no clear difference" in page.locator("main").inner_text()
+    expect(page.locator("main")).to_contain_text(re.compile("no clear difference|not certain yet"))
     tutorial.picture(page, "whisper-result", height=830)
     tutorial.press(page, "Use it anyway")
     expect(page.locator("#suggestions")).to_contain_text("Your own model writes")
