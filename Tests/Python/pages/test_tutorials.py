@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import re
 import subprocess
 import sys
 import zipfile
