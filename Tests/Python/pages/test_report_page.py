@@ -189,6 +189,22 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     assert played.value.ok
 
 
+def test_report_of_a_version_does_not_speak_of_cleaning(site, new_page):
+    def add_remarks(route):
+        report = route.fetch().json()
+        report["problems"][0]["remarks"] = [
+            {"text": "After cleaning: 2.", "message": json.dumps(["after cleaning, these remain: ", "2"])},
+            {"text": "Another remark."}]
+        route.fulfill(json=report)
+
+    project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
+    page = new_page(site.base)
+    page.route("**/report.json", add_remarks)
+    log_in(page, "lead", f"/projects/{project.id}/export?show=report&version=v1")
+    expect(page.locator("#report")).to_contain_text("Another remark.")
+    expect(page.locator("#report")).not_to_contain_text("cleaning")
+
+
 def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page):
     rows = [{"id": n, "text": sentence(n)} for n in range(20)]
     team = FormTeam(site, [{"name": "stars", "kind": "rating"}], rows, [{"name": "text"}], "2/2")
@@ -219,19 +235,3 @@ def test_an_export_that_passes_its_gate_tells_of_a_serious_problem_and_of_ties(s
         page.get_by_role("button", name="Check and export").click()
     expect(page.locator("#warnings")).to_contain_text("neither option is better were left out: 20.")
     expect(page.locator("h1")).to_contain_text("the report found a serious problem")
-
-
-def test_report_of_a_version_does_not_speak_of_cleaning(site, new_page):
-    def add_remarks(route):
-        report = route.fetch().json()
-        report["problems"][0]["remarks"] = [
-            {"text": "After cleaning: 2.", "message": json.dumps(["after cleaning, these remain: ", "2"])},
-            {"text": "Another remark."}]
-        route.fulfill(json=report)
-
-    project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
-    page = new_page(site.base)
-    page.route("**/report.json", add_remarks)
-    log_in(page, "lead", f"/projects/{project.id}/export?show=report&version=v1")
-    expect(page.locator("#report")).to_contain_text("Another remark.")
-    expect(page.locator("#report")).not_to_contain_text("cleaning")

@@ -1,8 +1,8 @@
 """The tutorials, followed step by step. `make screenshots` takes their pictures here."""
 
 import json
-import shutil
 import re
+import shutil
 import subprocess
 import sys
 import zipfile
