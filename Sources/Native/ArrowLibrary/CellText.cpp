@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "OutOfRangeDates.h"
+#include "ZonedTimes.h"
 
 namespace quorum {
 namespace {
@@ -73,9 +74,10 @@ arrow::Result<ArrayPointer> cast(const ArrayPointer &array, const std::shared_pt
 
 arrow::Result<ArrayPointer> cell_texts(const ArrayPointer &array) {
     if (!arrow::is_interval(array->type_id())) {
-        auto casted = cast(array, arrow::large_utf8());
-        if (casted.ok()) return with_out_of_range_dates(*array, *casted);
-        // The cast can fail, for example for a time zone that this machine does not know.
+        auto texts = has_time_zone(*array) ? zoned_time_texts(static_cast<const arrow::TimestampArray &>(*array))
+                                           : cast(array, arrow::large_utf8());
+        if (texts.ok()) return with_out_of_range_dates(*array, *texts);
+        // Both can fail, for example for a time zone that this machine does not know.
     }
     return build_texts(*array, [&](int64_t row, std::string &cell) { return append_cell(*array, row, cell); });
 }

@@ -12,8 +12,8 @@ namespace quorum {
 namespace {
 
 constexpr int64_t seconds_per_day = 86400;
-/// Just under 32767 years, the limit of Arrow's formatter.
-constexpr int64_t max_formatted_days = 11'900'000;
+/// Just before the end of the year 32767, the limit of Arrow's formatter.
+constexpr int64_t max_formatted_days = 11'248'000;
 
 struct Unit {
     int64_t per_second;
