@@ -69,7 +69,9 @@ nav:
       - explanation/quorum.md
       - explanation/
       - Decisions: [explanation/decisions/index.md, explanation/decisions/]
+  - Changelog: repository/CHANGELOG.md
   - Developing:
       - repository/CONTRIBUTING.md
+      - repository/SECURITY.md
       - dependencies.md
       - repository/Benchmarks/README.md

@@ -82,7 +82,7 @@ def unknown_fields_are_ignored_by_the_old_client(request, monkeypatch):
 
 @pytest.fixture(autouse=True)
 def chat_models_are_asked_for_no_reasons(request, monkeypatch):
-    """The stand-in servers up to 1.2.0 expect a schema without a reason. The upgrade notes name these options."""
+    """The stand-in servers up to 1.2.0 expect a schema without a reason. The changelog names these options."""
     if kinds := sys.modules.get("support.histories.kinds"):
         answer = kinds.chat_answer
         monkeypatch.setattr(kinds, "chat_answer", lambda kind, fields, text: answer(kind, fields[-1:], text))

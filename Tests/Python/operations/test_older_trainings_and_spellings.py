@@ -50,7 +50,7 @@ def test_versions_of_trainings_become_snapshots_unless_exported_or_tagged(tmp_pa
 
 
 def test_upgrade_note_finds_and_mends_respelled_labels(tmp_path, database):
-    notes = (REPOSITORY / "docs/reference/operating/upgrade-notes.md").read_text()
+    notes = (REPOSITORY / "CHANGELOG.md").read_text()
     query = re.search(r"SELECT a\.project, a\.id AS action.*?(?=```)", notes, re.DOTALL)[0]
 
     def affected() -> list:

@@ -11,7 +11,8 @@ from support.program import REPOSITORY, quorum_binary
 
 DOCS = REPOSITORY / "docs"
 READMES = [REPOSITORY / folder / "README.md" for folder in (".", "Benchmarks", "clients/python")]
-PAGES = [*READMES, REPOSITORY / "CONTRIBUTING.md", *sorted(DOCS.rglob("*.md"))]
+PROJECT_FILES = [REPOSITORY / name for name in ("CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")]
+PAGES = [*READMES, *PROJECT_FILES, *sorted(DOCS.rglob("*.md"))]
 
 
 def prose(page):

@@ -35,8 +35,8 @@ def exported_rows(service: Deployment, version: str, folder) -> list[dict]:
 
 
 def damaged_versions(service: Deployment) -> list[tuple]:
-    """Runs the query of the upgrade notes."""
-    notes = (REPOSITORY / "docs/reference/operating/upgrade-notes.md").read_text()
+    """Runs the query of the changelog."""
+    notes = (REPOSITORY / "CHANGELOG.md").read_text()
     [query] = re.findall(r"```sql\n([^`]*frozen_answer[^`]*)```", notes)
     return service.sql(query)
 
