@@ -18,6 +18,8 @@ jobs:
           persist-credentials: false
       - name: Check that the tag is the program's version
         run: grep --fixed-strings "current = \"$GITHUB_REF_NAME\"" Sources/Core/QuorumCore/QuorumVersion.swift
+      - name: Take the release notes from the changelog
+        run: python3 .github/release_notes.py "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" > notes.md
       - name: Build the wheel and the image
         env:
           QUORUM_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
@@ -52,6 +54,11 @@ jobs:
           if-no-files-found: error
       - uses: actions/upload-artifact@v4
         with:
+          name: notes
+          path: notes.md
+          if-no-files-found: error
+      - uses: actions/upload-artifact@v4
+        with:
           name: image
           path: image.tar
           if-no-files-found: error
@@ -77,7 +84,9 @@ jobs:
           docker tag quorum "$image:$GITHUB_REF_NAME"
           docker push "$image:$GITHUB_REF_NAME"
       - name: Create the release with the wheel, the source of its LGPL libraries and its package versions
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes wheel/*.whl sources/*.tar sources/*.resolved
+        run: >-
+          gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes/notes.md
+          wheel/*.whl sources/*.tar sources/*.resolved
 
   pypi:
     # The wheel is not published anywhere before its sources are.

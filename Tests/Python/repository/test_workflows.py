@@ -1,0 +1,40 @@
+"""What can be checked of the GitHub workflows without GitHub."""
+
+import re
+import subprocess
+import sys
+
+import yaml
+
+from support.program import REPOSITORY
+
+URL = "https://example.org/team/quorum"
+
+
+def release_notes(version):
+    command = [sys.executable, REPOSITORY / ".github/release_notes.py", version, URL]
+    return subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+
+
+def test_the_current_version_has_release_notes_whose_links_lead_to_its_tag():
+    source = (REPOSITORY / "Sources/Core/QuorumCore/QuorumVersion.swift").read_text()
+    version = re.search(r'current = "(.+)"', source)[1]
+    done = release_notes(version)
+    assert done.returncode == 0, done.stderr
+    links = re.findall(r"\]\(([^)#]+)", done.stdout)
+    assert links and all((REPOSITORY / link.removeprefix(f"{URL}/blob/{version}/")).is_file() for link in links)
+    assert all(link.startswith(URL) for link in links)
+    assert "\n## " not in done.stdout
+
+
+def test_a_version_without_a_changelog_section_is_not_released():
+    done = release_notes("0.0.1")
+    assert done.returncode == 1 and "no section" in done.stderr
+
+
+def test_pull_requests_are_tested_read_only_in_the_image_that_builds_the_wheel():
+    workflow = yaml.safe_load((REPOSITORY / ".github/workflows/test.yml").read_text())
+    [job] = workflow["jobs"].values()
+    assert workflow["permissions"] == {"contents": "read"} and "permissions" not in job
+    assert f"\nFROM {job['container']['image']} AS build\n" in (REPOSITORY / "Dockerfile").read_text()
+    assert {"run": "make test"} in job["steps"]
