@@ -3,9 +3,12 @@
 #
 #   scripts/build.sh release [ARGUMENTS]    .build/release, with Swift's runtime linked in
 #   scripts/build.sh debug [ARGUMENTS]      .build/debug, for the tests and the demo: with assertions, barely optimised
+#
+# VERBOSE=1 shows all of SwiftPM's output.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
+. scripts/build-output.sh
 
 case ${1:-} in
     release)
@@ -38,10 +41,18 @@ options+=(
 export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
 # SwiftPM passes a package's traits in hash order. Whenever that order changes, it recompiles the package.
 export SWIFT_DETERMINISTIC_HASHING=1
-# Resolving names every package four times, and outside a terminal the build adds a line for every file, which
-# only VERBOSE=1 keeps.
+# Resolving names every package four times, so its output is shown only if it fails.
 if [ ! -f "$folder/workspace-state.json" ]; then
+    say "fetching the Swift packages"
     resolved=$(swift package --scratch-path "$folder" resolve 2>&1) || fail "cannot get the Swift packages: $resolved"
 fi
-if [ -t 1 ] || [ -n "${VERBOSE:-}" ]; then exec swift build "${options[@]}" "$@"; fi
-swift build "${options[@]}" "$@" 2>&1 | sed -u -E '/^(\[[0-9]+\/[0-9]+\] |Building for )/d'
+[ -z "${VERBOSE:-}" ] || exec swift build "${options[@]}" "$@"
+
+# SwiftPM names a package after its folder.
+package=$(basename "${PWD,,}")
+if [ -t 1 ]; then
+    # SwiftPM redraws its own progress on standard output, so only standard error is filtered.
+    { swift build "${options[@]}" "$@" 2>&1 >&3 | without_dependency_warnings "$package" >&2; } 3>&1
+else
+    swift build "${options[@]}" "$@" 2>&1 | without_dependency_warnings "$package" | summarise_progress 30
+fi

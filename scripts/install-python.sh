@@ -5,7 +5,8 @@ cd "$(dirname "$0")/.."
 . scripts/common.sh
 
 # Python compiles the modules that are imported, which are a small part of those installed.
-pip=(.venv/bin/pip install --quiet --disable-pip-version-check --no-compile)
+# Without --use-pep517, pip warns about each package that has only a setup.py.
+pip=(.venv/bin/pip install --quiet --disable-pip-version-check --no-compile --use-pep517)
 
 wanted=$(cat Tests/requirements*.txt Tests/constraints.txt scripts/*/requirements.txt | sha256sum)
 stamp=.venv/.installed${1:+-$1}
