@@ -39,6 +39,27 @@ missing_packages() {
         <(dpkg-query -W -f '${db:Status-Status} ${Package}\n' | sed -n 's/^installed //p' | sort -u)
 }
 
+# Debian starts these servers when it installs them, and at every boot. The tests start their own instances.
+test_services=(nginx pgbouncer postgresql)
+
+absent_test_services() {
+    local service
+    for service in "${test_services[@]}"; do
+        [ -e "/etc/init.d/$service" ] || echo "$service"
+    done
+}
+
+# Stops and disables each of the named services that exists.
+disable_services() {
+    local service
+    for service in "$@"; do
+        [ -e "/etc/init.d/$service" ] || continue
+        if ! { as_root service "$service" stop && as_root update-rc.d "$service" disable; } >/dev/null 2>&1; then
+            say "could not stop $service, which the tests do not need; run: systemctl disable --now $service"
+        fi
+    done
+}
+
 install_packages() {
     if ! command -v dpkg-query >/dev/null; then
         say "this is not Debian; assuming that the equivalents of scripts/packages.txt are installed"
@@ -47,12 +68,16 @@ install_packages() {
     local missing
     missing=$(missing_packages)
     [ -n "$missing" ] || return 0
-    local log packages
+    local log packages new_services status=0
     mapfile -t packages <<<"$missing"
+    # A service that the machine already has belongs to its owner, and keeps running.
+    mapfile -t new_services < <(absent_test_services)
     say "installing ${#packages[@]} Debian packages from scripts/packages.txt"
     log=$(mktemp)
-    if ! { as_root apt-get update -qq && as_root env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -y -qq --no-install-recommends "${packages[@]}"; } >"$log" 2>&1; then
+    { as_root apt-get update -qq && as_root env DEBIAN_FRONTEND=noninteractive \
+        apt-get install -y -qq --no-install-recommends "${packages[@]}"; } >"$log" 2>&1 || status=$?
+    disable_services "${new_services[@]}"
+    if [ $status != 0 ]; then
         cat "$log" >&2
         fail "the packages ${packages[*]} could not be installed; apt-get's messages say why. Mend that and run this again"
     fi
