@@ -12,6 +12,8 @@ struct SearchGap: Codable, Equatable, Sendable {
         case notDecoded = "not_decoded"
         /// Only the texts of a reference are searched for.
         case reference
+        /// A split has no groups or times, or writes its times in another form than the training split.
+        case noComparableValues = "no_comparable_values"
     }
 
     /// What was not looked for, as a plural noun in lower case, such as "wrong labels".
@@ -55,6 +57,7 @@ extension [SearchGap] {
             case .distributedJob: "Not searched in a distributed job: \(list)."
             case .notDecoded: "Not searched, because files could not be decoded here: \(list)."
             case .reference: "Not searched: \(list). To search them, pass the reference as the test split."
+            case .noComparableValues: "Not searched, because a split has no values that can be compared: \(list)."
             }
         }
     }

@@ -89,3 +89,35 @@ def test_texts_from_one_template_are_only_a_minor_note_without_a_gap(tmp_path):
     check = by_id(report)["leakage.near_overlap"]
     assert not check["values"]["method"]["all_pairs_verified"] and not check["not_searched"]
     assert [each["severity"] for each in report["problems"] if check["id"] in each["checks"]] == ["minor"]
+
+
+def three_splits(folder, column, train, validation, test):
+    splits = {"train": train, "validation": validation, "test": test}
+    frames = {name: texts(len(cells), seed).assign(**{column: cells}) for seed, (name, cells) in enumerate(splits.items())}
+    return write_parts(folder, frames, parts=1)
+
+
+@pytest.mark.parametrize(("test_days", "verdict", "is_gap"), [
+    (["2026-06-01", "2026-06-02"], "pass", False), (["2026-02-01", "2026-06-02"], "fail", False),
+    (["2020", "2021"], "pass", True), ([None, None], "pass", True)])
+def test_a_split_without_comparable_times_is_named(tmp_path, test_days, verdict, is_gap):
+    files = three_splits(tmp_path, "day", ["2026-03-01", "2026-03-02"], ["2026-05-01", "2026-05-02"], test_days)
+    report = measure(*files, "--time", "day", "--checks", "leakage.time")
+    assert by_id(report)["leakage.time"]["verdict"] == verdict
+    assert ["training rows later than test" in sentence for sentence in report["not_searched"]] == [True] * is_gap
+
+
+@pytest.mark.parametrize(("test_patients", "verdict", "is_gap"), [
+    (["p5", None], "pass", False), (["p1", None], "fail", False), ([None, None], "pass", True)])
+def test_a_split_without_groups_is_named(tmp_path, test_patients, verdict, is_gap):
+    files = three_splits(tmp_path, "patient", ["p1", "p2"], ["p3", "p4"], test_patients)
+    report = measure(*files, "--group", "patient", "--checks", "leakage.group")
+    assert by_id(report)["leakage.group"]["verdict"] == verdict
+    assert ["groups of test in other splits" in sentence for sentence in report["not_searched"]] == [True] * is_gap
+
+
+@pytest.mark.parametrize(("rows", "is_named"), [(9, True), (10, False)])
+def test_a_split_too_small_to_search_for_edited_copies_is_named(tmp_path, rows, is_named):
+    files = write_parts(tmp_path, {"train": texts(200), "validation": texts(30, 1), "test": texts(rows, 2)}, parts=1)
+    printed = run(*files, "--checks", "leakage.neighbours").stdout
+    assert ("test was not searched for edited copies" in printed) == is_named

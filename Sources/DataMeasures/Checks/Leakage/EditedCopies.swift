@@ -43,9 +43,10 @@ struct EditedCopies: Check {
         }
         let overview = findings[0].statement.text
         let uncovered = data.uncoveredRows(search.splits.map { ($0.split, $0.uncoveredCount, $0.searchedCount) })
-        let coverage = [uncovered].compactMap(\.self).map {
-            Message("edited copies may be missed for \($0), which have too little that sets them apart from others")
-        }
+        let coverage =
+            [uncovered].compactMap(\.self).map {
+                Message("edited copies may be missed for \($0), which have too little that sets them apart from others")
+            } + smallSplits(leftOutOf: search, data)
         let flagged = try data.parts.whole.map { whole in leaks.flatMap { flaggedRows($0, whole) } }
         let lostRows = Set((flagged ?? []).lazy.filter { $0.split == data.trainingSplit }.map(\.row)).count
         let isAffordable = Double(lostRows) <= Self.maxRepairLoss * Double(data.splits[data.trainingSplit].rowCount)
@@ -64,6 +65,15 @@ struct EditedCopies: Check {
                 isRepairable: !altered.isEmpty && isAffordable && !altered.contains(where: \.isClustered),
                 rows: flagged.map { rows in { rows } },
                 gaps: search.gaps))
+    }
+
+    /// Returns a clause for each held-out split that has too few rows to be searched.
+    private func smallSplits(leftOutOf search: TwinsAcrossSplits, _ data: PartitionedData) -> [Message] {
+        let searched = Set(search.splits.map(\.split) + [data.trainingSplit])
+        return data.splits.indices.filter { !searched.contains($0) && data.splits[$0].rowCount > 0 }.map {
+            let (name, minRows) = (data.splits[$0].name, TwinsAcrossSplits.minHeldOutRows)
+            return Message("\(name) was not searched for edited copies, because it has under \(count: minRows) rows")
+        }
     }
 
     /// Returns the pairs of rows of an undivided dataset that would raise an alarm whatever the controls show.

@@ -58,7 +58,17 @@ struct GroupLeakage: Check {
                 values: ["columns": table.values(overlaps)], examples: examples(found, data),
                 figures: [table.figure("Groups shared between splits", overlaps)],
                 isRepairable: !named.isEmpty,
-                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) }))
+                rows: isExpected ? nil : try data.flaggedRows { $0.leakedRows(sharing: columns.map(\.column)) },
+                gaps: gaps(in: overlaps, data)))
+    }
+
+    /// Returns a gap for each split that has rows but no groups, if another split has groups.
+    private func gaps(in overlaps: [Overlap], _ data: PartitionedData) -> [SearchGap] {
+        let splitsWithGroups = Set(overlaps.filter(\.shared.hasValues).map(\.from))
+        guard !splitsWithGroups.isEmpty else { return [] }
+        return data.splits.indices.filter { !splitsWithGroups.contains($0) && data.splits[$0].rowCount > 0 }.map {
+            SearchGap(subject: "groups of \(data.splits[$0].name) in other splits", cause: .noComparableValues)
+        }
     }
 
     private func unnamedGroups(_ designs: [SplitDesign], _ data: PartitionedData) throws -> [ColumnRoles.Role] {

@@ -6,6 +6,8 @@ struct SharedValues: Mergeable {
     private(set) var distinct = 0
     /// The number of rows with these values in the first split.
     private(set) var rows = 0
+    /// Whether the first split has any value, shared or not.
+    private(set) var hasValues: Bool
     /// The values with the most rows in the first split.
     private(set) var top: Smallest<FrequentValue>
 
@@ -13,12 +15,14 @@ struct SharedValues: Mergeable {
         let shared = zip(values.counts[from], values.counts[other]).map { $1 > 0 ? $0 : 0 }
         distinct = shared.count { $0 > 0 }
         rows = shared.reduce(0, +)
+        hasValues = values.counts[from].contains { $0 > 0 }
         top = values.top(shared, limit: limit)
     }
 
     mutating func merge(_ other: SharedValues) {
         distinct += other.distinct
         rows += other.rows
+        hasValues = hasValues || other.hasValues
         top.merge(other.top)
     }
 }

@@ -71,19 +71,26 @@ struct TimeLeakage: Check {
                 statement: statement($0, data), advice: specificAdvice($0, designs[split: $0.other])
             ).with(examples: $0.examples)
         }
+        let uncompared = data.splits.indices.filter { split in
+            split != data.trainingSplit && data.splits[split].rowCount > 0 && !overlaps.contains { $0.other == split }
+        }
+        let gaps = uncompared.map {
+            SearchGap(subject: "training rows later than \(data.splits[$0].name)", cause: .noComparableValues)
+        }
+        let others = gaps.isEmpty ? "other splits" : "splits with comparable times"
         let table = table(data)
         return .measured(
             Measurement(
                 findings: findings,
                 overview: relevant.isEmpty
                     ? "each group's training rows precede its other rows"
-                    : "training ends before the other splits begin",
+                    : "training ends before the \(others) begin",
                 values: ["columns": table.values(overlaps)],
                 figures: [table.figure("Training rows later than the start of another split", overlaps)],
                 extent: data.splitPairs.map { pair in
                     relevant.filter { pair == (data.trainingSplit, $0.other) }.map(\.rows).max() ?? 0
                 }, possibleCauses: ["leakage.exact_overlap", "leakage.neighbours"], isRepairable: specified != nil,
-                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } }))
+                rows: try data.flaggedRows { whole in relevant.flatMap { flaggedRows($0, whole) } }, gaps: gaps))
     }
 
     private func otherTimeColumns(_ data: PartitionedData) throws -> [String] {
