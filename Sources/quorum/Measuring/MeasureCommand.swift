@@ -162,7 +162,7 @@ struct MeasureCommand: AsyncParsableCommand {
         let gate = try output.gate()
         let settings = try checks.settings(memory: memory.bytes, file: file)
         let cleanOptions = try cleaning.options(
-            unrequested: shouldClean ? nil : "--write-clean or --clean-plan; add one")
+            unrequested: shouldClean ? nil : "quorum clean, --write-clean or --clean-plan; use one")
         // The rules of subsets are only known once the subsets are.
         if file?.description.hasOverrides != true {
             try output.check(gate, against: settings)
@@ -282,7 +282,8 @@ struct MeasureCommand: AsyncParsableCommand {
         let dropped = plan.changes.count { $0.to == nil }
         let rows = zip(plan.splits, plan.rows).map { "\($0) \($1.count)" }.joined(separator: ", ")
         let paths = [writeClean, cleanPlan].compactMap { $0 }.joined(separator: " and ")
-        return "Wrote \(paths): \(rows); \(dropped) rows dropped, \(plan.changes.count - dropped) moved"
+        let changes = "\(dropped) row\(dropped == 1 ? "" : "s") dropped, \(plan.changes.count - dropped) moved"
+        return "Wrote \(paths): \(rows); \(changes)"
             + (writeClean == nil ? "" : " (changes.csv)") + plan.notes.map { "\n\($0)." }.joined()
     }
 
@@ -291,7 +292,8 @@ struct MeasureCommand: AsyncParsableCommand {
     /// - Returns: Whether a report goes to standard output, in which case nothing else may be printed there.
     private func checkOutputs() throws -> Bool {
         guard writeClean == nil || !data.frozen.isSpecified else {
-            throw CommandFailure("usage", "--write-clean: a frozen version does not change; freeze another one")
+            throw CommandFailure(
+                "usage", "a frozen version does not change, so it cannot be cleaned; freeze another one")
         }
         guard rows != StandardOutput.name else {
             throw CommandFailure("usage", "--rows writes one file per check; name a folder")
