@@ -79,7 +79,12 @@ public struct UTF8Column: Sendable {
     /// The length of all cells together.
     package var byteCount: Int { bounds[count] }
 
-    public mutating func append(_ row: some Sequence<UInt8>) {
+    public mutating func append(_ row: some Sequence<UInt8>) { appendCell(row) }
+
+    /// Other modules call the generic `append` unspecialised, which takes ten times as long for a short cell.
+    package mutating func append(_ row: UnsafeRawBufferPointer) { appendCell(row) }
+
+    private mutating func appendCell(_ row: some Sequence<UInt8>) {
         if composition != nil {
             stored = composedBytes
             composition = nil

@@ -11,11 +11,15 @@ extension Dataset.Split {
         }
         let numbers = read.isNumeric ? read.asNumbers() : nil
         return UTF8Column.withCells([written, numbers == nil ? read.asText() : written]) { cells in
-            (0..<rowCount).count { row in
-                guard !original.isNull(row), !cells[0][row].isEmpty else { return false }
+            let (before, after) = (cells[0], cells[1])
+            return (0..<rowCount).count { row in
+                guard !original.isNull(row), !before[row].isEmpty else { return false }
                 guard !read.isNull(row) else { return true }
-                guard let numbers else { return !cells[0][row].hasBytes(of: cells[1][row]) }
-                switch NumberParser.parse(cells[0][row]) {
+                guard let numbers else {
+                    return before.shortKey(row).map { $0 != after.shortKey(row) } ?? !before[row].hasBytes(
+                        of: after[row])
+                }
+                switch NumberParser.parse(before[row]) {
                 case .integer(let value): return Double(value) != numbers[row]
                 case .real(let value): return value != numbers[row]
                 case .missing, .other: return true

@@ -8,20 +8,28 @@ extension NumberFormat {
     /// - Returns: nil if a cell is not a number in this format.
     func plainColumn(_ column: Column, missing: Set<String>) -> Column? {
         guard case .utf8(let text) = column.storage else { return column }
+        func isMissing(_ cell: UnsafeRawBufferPointer) -> Bool {
+            MissingMarker.matches(cell) || !missing.isEmpty && missing.contains(String(decoding: cell, as: UTF8.self))
+        }
+        // Most columns need no rewriting, because their only other cells than plain numbers are missing values.
+        if decimalSeparator == .point {
+            let kinds = column.typed.kinds
+            let others = kinds.indices.filter { !kinds[$0].isNumber }
+            if text.withCells({ cells in others.allSatisfy { column.isNull($0) || isMissing(cells[$0]) } }) {
+                return column.nulling(others)
+            }
+        }
         var plain = UTF8Column()
         var validity: [Bool] = []
         validity.reserveCapacity(text.count)
         let areNumbers = text.withCells { cells in
             for row in 0..<text.count {
                 let cell = cells[row]
-                let isMissing =
-                    column.isNull(row) || MissingMarker.matches(cell)
-                    || !missing.isEmpty && missing.contains(String(decoding: cell, as: UTF8.self))
-                validity.append(!isMissing)
-                if isMissing {
+                let isNull = column.isNull(row) || isMissing(cell)
+                validity.append(!isNull)
+                if isNull {
                     plain.append([])
                 } else if decimalSeparator == .point, !NumberParser.parse(cell).isOther {
-                    // Fast path: most cells are already plain.
                     plain.append(cell)
                 } else if let digits = LocalisedNumber(cell).flatMap(plainText) {
                     guard !digits.withUnsafeBytes({ NumberParser.parse($0).isOther }) else { return false }

@@ -41,8 +41,15 @@ struct NumericColumnScan: Mergeable {
         for (table, part) in parts.enumerated() {
             guard let part, case .utf8(let text) = part.column.storage else { continue }
             hasDecimalPoints = false
+            let kinds = part.column.typed.kinds
             text.withCells { cells in
-                for row in 0..<text.count where !part.column.isNull(row) && !addNumber(cells[row], table: table) {
+                for row in 0..<text.count where kinds[row] != .null {
+                    rows += 1
+                    if kinds[row] == .integer || kinds[row] == .real && hasDecimalPoints {
+                        numbers += 1
+                        continue
+                    }
+                    guard !addNumber(cells[row], isPlain: kinds[row].isNumber, table: table) else { continue }
                     addWord(cells[row], at: part.position(row))
                     // Give up once the non-numeric cells are both varied and more than about 5% of the rows.
                     let isText = wordCounts.count > Self.maxWords && nonNumbers * 20 > rows + 20
@@ -71,33 +78,23 @@ struct NumericColumnScan: Mergeable {
         hasGivenUp = hasGivenUp || other.hasGivenUp
     }
 
+    /// - Parameter isPlain: whether `NumberParser` reads the cell as a number.
     /// - Returns: whether the cell is a number or missing.
-    private mutating func addNumber(_ cell: UnsafeRawBufferPointer, table: Int) -> Bool {
-        rows += 1
+    private mutating func addNumber(_ cell: UnsafeRawBufferPointer, isPlain: Bool, table: Int) -> Bool {
         if MissingMarker.matches(cell) {
             missing += 1
             missingMarkers.insert(Array(cell))
             return true
         }
-        let value = NumberParser.parse(cell)
-        if case .integer = value {
-            numbers += 1
-            return true
-        }
-        if case .real = value, hasDecimalPoints {
-            numbers += 1
-            return true
-        }
         if let number = LocalisedNumber(cell) {
             numbers += 1
-            areAllPlain = areAllPlain && !value.isOther
+            areAllPlain = areAllPlain && isPlain
             evidence[table].add(number)
             hasDecimalPoints = evidence[table].provenSeparator == .point
             if units.count < 3, !number.unit.isEmpty { units.insert(number.unit) }
             return true
         }
-        if case .real = value { return true }
-        return false
+        return isPlain
     }
 
     private mutating func addWord(_ cell: UnsafeRawBufferPointer, at position: RowPosition) {

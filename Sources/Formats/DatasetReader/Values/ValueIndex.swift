@@ -20,10 +20,13 @@ struct ValueIndex {
     /// Encodes numeric or boolean columns.
     mutating func codes(of columns: [Column], words: [CellBitPatterns]) -> [[Int32]] {
         columns.indices.map { table in
-            switch words[table] {
-            case .int64(let values): codes(columns[table], table) { UInt64(bitPattern: values[$0]) }
-            case .float64(let values): codes(columns[table], table) { CellBitPatterns.bitPattern(values[$0]) }
-            case .bool(let values): codes(columns[table], table) { values[$0] ? 1 : 0 }
+            codes(columns[table], table) { rows in
+                let start = rows.lowerBound
+                return switch words[table] {
+                case .int64(let values): .tabulating(rows.count) { UInt64(bitPattern: values[start + $0]) }
+                case .float64(let values): .tabulating(rows.count) { CellBitPatterns.bitPattern(values[start + $0]) }
+                case .bool(let values): .tabulating(rows.count) { values[start + $0] ? 1 : 0 }
+                }
             }
         }
     }
@@ -35,12 +38,8 @@ struct ValueIndex {
         return UTF8Column.withCells(texts + texts) { views in
             columns.indices.map { table in
                 let cells = views[table]
-                return codes(columns[table], table) { row in
-                    if let key = cells.shortKey(row) { return key }
-                    let cell = cells[row]
-                    // Eight bytes are their own key too, unless the last could be taken for a length or the mark.
-                    let isExact = cell.count == 8 && (8..<0xFF).contains(cell[7])
-                    return isExact ? ByteChunk(cell, at: 0).bits : ByteHash.hash(cell, seed: 0) | Self.longTextMark
+                return codes(columns[table], table) { rows in
+                    Self.keys(of: cells, in: rows)
                 } isEqual: { key, row, first in
                     key < Self.longTextMark
                         || views[texts.count + Int(first.table)][scattered: Int(first.row)].hasBytes(of: cells[row])
@@ -49,16 +48,37 @@ struct ValueIndex {
         }
     }
 
-    /// - Parameter isEqual: Whether a row has the value of an earlier one with the same key.
+    private static func keys(of cells: CellBytes, in rows: Range<Int>) -> [UInt64] {
+        Array(count: rows.count) { keys in
+            let firstLongRow = cells.readShortKeys(rows) { row, key in
+                keys[row &- rows.lowerBound] = key
+                return true
+            }
+            for row in firstLongRow..<rows.upperBound {
+                keys[row &- rows.lowerBound] = cells.shortKey(row) ?? key(ofLongText: cells[row])
+            }
+        }
+    }
+
+    @inline(__always)
+    private static func key(ofLongText cell: UnsafeRawBufferPointer) -> UInt64 {
+        // Eight bytes are their own key too, unless the last could be taken for a length or the mark.
+        let isExact = cell.count == 8 && (8..<0xFF).contains(cell[7])
+        return isExact ? ByteChunk(cell, at: 0).bits : ByteHash.hash(cell, seed: 0) | longTextMark
+    }
+
+    /// - Parameters:
+    ///   - keysOfRows: Returns the keys of a batch of rows.
+    ///   - isEqual: Whether a row has the value of an earlier one with the same key.
     @inline(__always)
     private mutating func codes(
-        _ column: Column, _ table: Int, key: (_ row: Int) -> UInt64,
+        _ column: Column, _ table: Int, keysOfRows: (Range<Int>) -> [UInt64],
         isEqual: (_ key: UInt64, _ row: Int, ValueCodes.Location) -> Bool = { _, _, _ in true }
     ) -> [Int32] {
         WorkCounter.encodedCells.add(column.count)
         return Array(count: column.count) { codes in
             for start in stride(from: 0, to: codes.count, by: Self.batchLength) {
-                let batch = [UInt64].tabulating(min(Self.batchLength, codes.count - start)) { key(start &+ $0) }
+                let batch = keysOfRows(start..<min(start + Self.batchLength, codes.count))
                 makeRoom(for: batch.count, after: start, of: codes.count)
                 slots.withUnsafeMutableBufferPointer { slots in
                     let mask = slots.count - 1

@@ -98,6 +98,7 @@ private struct CellWriter {
         // Categories repeat, so recent short words are remembered.
         var recent = [(key: UInt64, cell: TypedCell)](
             repeating: (.max, TypedCell(.null)), count: kinds.count < 4096 ? 1 : 4096)
+        var recentTimeRows = [Int](repeating: -1, count: recent.count)
         var row = 0
         while row < kinds.count {
             if !validity.isEmpty, !validity[row] {
@@ -106,10 +107,26 @@ private struct CellWriter {
                 let slot = Int(truncatingIfNeeded: ByteHash.hash(word: key, seed: 0)) & (recent.count &- 1)
                 if recent[slot].key != key { recent[slot] = (key, TypedCell(cells[row])) }
                 write(recent[slot].cell, at: row)
+            } else if row > 0, kinds[row - 1].isTime, cells.composer == nil {
+                readTime(cells, at: row, recentRows: &recentTimeRows)
             } else {
                 write(TypedCell(cells[row]), at: row)
             }
             row = kinds[row].isNumber ? readShortNumbers(cells, from: row + 1, validity: validity) : row + 1
+        }
+    }
+
+    /// Reads a cell that is probably a time. Days and hours repeat, so an equal recent cell gives the value.
+    ///
+    /// - Parameter recentRows: The last row with a time for each hash, or -1. Its count is a power of two.
+    private mutating func readTime(_ cells: CellBytes, at row: Int, recentRows: inout [Int]) {
+        let cell = cells[row]
+        let slot = Int(truncatingIfNeeded: ByteHash.hash(cell, seed: 0)) & (recentRows.count &- 1)
+        if case let earlier = recentRows[slot], earlier >= 0, cells[earlier].hasBytes(of: cell) {
+            (kinds[row], reals[row]) = (kinds[earlier], reals[earlier])
+        } else {
+            write(TypedCell(cell), at: row)
+            if kinds[row].isTime { recentRows[slot] = row }
         }
     }
 

@@ -84,7 +84,10 @@ extension MissingMarker {
     /// A longer cell matches only if it has no spaces around the marker.
     private static let maxPaddedLength = 13
 
-    private static let bySpelling = Dictionary(uniqueKeysWithValues: all.map { ($0.spelling, $0) })
+    private static let blank = all.first(where: \.spelling.isEmpty)
+    private static let byInitial: [[MissingMarker]] = all.reduce(into: Array(repeating: [], count: 256)) {
+        if let first = $1.spelling.utf8.first { $0[Int(first | caseBit)].append($1) }
+    }
     /// For each first byte, a bit for each length that a marker with that byte has. This rules out most cells.
     private static let lengthsByInitial: [UInt64] = all.reduce(into: Array(repeating: 0, count: 256)) {
         if let first = $1.spelling.utf8.first { $0[Int(first | caseBit)] |= 1 << $1.spelling.utf8.count }
@@ -99,11 +102,17 @@ extension MissingMarker {
             while text.first == .space { text.removeFirst() }
             while text.last == .space { text.removeLast() }
         }
-        if let first = text.first, Self.lengthsByInitial[Int(first | Self.caseBit)] >> text.count & 1 == 0 {
-            return nil
-        }
-        guard let marker = Self.bySpelling[String(decoding: text, as: UTF8.self).lowercased()] else { return nil }
+        guard let marker = text.isEmpty ? Self.blank : Self.spelled(text) else { return nil }
         self = marker
+    }
+
+    /// Returns the marker that has this spelling in any case. `text` must not be empty.
+    private static func spelled(_ text: Slice<UnsafeRawBufferPointer>) -> MissingMarker? {
+        let initial = Int(text[text.startIndex] | caseBit)
+        guard lengthsByInitial[initial] >> text.count & 1 == 1 else { return nil }
+        let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
+        let lowercased = text.lazy.map { capitals.contains($0) ? $0 | caseBit : $0 }
+        return byInitial[initial].first { $0.spelling.utf8.elementsEqual(lowercased) }
     }
 
     package init?(text: String) {
