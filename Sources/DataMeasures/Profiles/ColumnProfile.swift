@@ -82,11 +82,15 @@ extension ColumnProfile {
     init?(numbersOf column: Column) {
         guard let form = NumberForm(column), form.count > 0 else { return nil }
         let kind = form.kind { column.unsignedIntegers != nil }
-        let sorted = SortedKeys(column.sortKeys(as: kind)!)
+        let counted = kind == .integers ? SortedKeys(countingIntegers: column.typed) : nil
+        let sorted = counted ?? SortedKeys(column.sortKeys(as: kind)!)
         let numbers = NumberSummary(KeyRange(whole: [sorted]), table: 0, kind: kind)
         self.init(
             column.name, rows: column.count, numbers: numbers, numbers.secondPass(over: sorted, kind: kind), kind: kind)
-        histogram = Histogram(sortedCount: sorted.count) { kind.number(sorted.keys[$0]) }
+        histogram =
+            sorted.hasWeights
+            ? Histogram(distinctCount: sorted.keys.count) { (kind.number(sorted.keys[$0]), sorted.weight(at: $0)) }
+            : Histogram(sortedCount: sorted.count) { kind.number(sorted.keys[$0]) }
     }
 
     /// Profiles a column that is not numeric.

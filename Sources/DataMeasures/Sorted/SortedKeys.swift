@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import DatasetReader
+internal import TableIO
 
 /// Numbers in ascending order, encoded as unsigned integers that sort the same way (`SortKey`).
 struct SortedKeys: Codable, Sendable {
@@ -13,6 +14,25 @@ struct SortedKeys: Codable, Sendable {
         WorkCounter.sortedNumbers.add(keys.count)
         RadixSort.sort(&keys)
         self.init(keys: keys, weights: [])
+    }
+
+    /// Counts the integers of a column instead of sorting them. Fails unless their range is small beside their number.
+    init?(countingIntegers cells: TypedCells) {
+        let minRowsPerValue = 4
+        var (lowest, highest) = (UInt64.max, UInt64.min)
+        for row in 0..<cells.count where cells.kinds[row] == .integer {
+            let key = SortKey.of(cells.integer(row))
+            (lowest, highest) = (min(lowest, key), max(highest, key))
+        }
+        guard lowest <= highest, highest - lowest < cells.count / minRowsPerValue else { return nil }
+        let counts = [Int](count: Int(highest - lowest) + 1) { counts in
+            counts.initialize(repeating: 0)
+            for row in 0..<cells.count where cells.kinds[row] == .integer {
+                counts[Int(truncatingIfNeeded: SortKey.of(cells.integer(row)) &- lowest)] &+= 1
+            }
+        }
+        let present = counts.indices.filter { counts[$0] > 0 }
+        self.init(keys: present.map { lowest + UInt64($0) }, weights: present.map { counts[$0] })
     }
 
     init(merging pieces: [SortedKeys]) {
@@ -30,6 +50,8 @@ struct SortedKeys: Codable, Sendable {
         self.keys = keys
         self.weights = weights
     }
+
+    var hasWeights: Bool { !weights.isEmpty }
 
     /// How many numbers all keys stand for.
     var count: Int { weights.isEmpty ? keys.count : weights.reduce(0, +) }

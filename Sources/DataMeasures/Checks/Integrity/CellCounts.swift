@@ -47,7 +47,7 @@ struct CellCounts: Mergeable {
     private static func firstTwoValues(_ columns: [Column]) -> Set<RowKey> {
         var keys: Set<RowKey> = []
         for column in columns {
-            for row in 0..<column.count {
+            for row in rowsOfFirstTwoValues(in: column) {
                 guard var value = column.text(row).map({ ArraySlice($0.utf8) }) else { continue }
                 // The text of a binary cell gives only its length.
                 if case .binary(let cells) = column.storage { value = cells.cell(row) }
@@ -56,6 +56,23 @@ struct CellCounts: Mergeable {
             }
         }
         return keys
+    }
+
+    /// Returns the first row that has a value, and the first row that has another value.
+    private static func rowsOfFirstTwoValues(in column: Column) -> [Int] {
+        guard let first = (0..<column.count).first(where: { !column.isNull($0) }) else { return [] }
+        @inline(__always) func firstRow(where differs: (Int) -> Bool) -> Int? {
+            (first..<column.count).first { differs($0) && !column.isNull($0) }
+        }
+        let second =
+            switch column.storage {
+            case .int64(let values): firstRow { values[$0] != values[first] }
+            case .bool(let values): firstRow { values[$0] != values[first] }
+            case .float64(let values):
+                firstRow { values[$0].bitPattern != values[first].bitPattern && column.text($0) != column.text(first) }
+            case .utf8(let cells), .binary(let cells): firstRow { cells.cell($0) != cells.cell(first) }
+            }
+        return [first, second].compactMap(\.self)
     }
 
     mutating func merge(_ other: CellCounts) {

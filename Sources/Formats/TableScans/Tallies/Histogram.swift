@@ -55,6 +55,22 @@ package struct Histogram: Mergeable, Equatable, Sendable {
         counts = table.entries
     }
 
+    /// - Parameter entry: Returns one of `distinctCount` numbers, with the number of rows that have it.
+    package init(distinctCount: Int, _ entry: (Int) -> (number: Double, rows: Int)) {
+        var table = CountTable()
+        var shift: UInt64 = 0
+        for index in 0..<distinctCount {
+            let (number, rows) = entry(index)
+            table.add(0..<1, times: rows) { _ in number.isFinite ? SortKey.of(number) &>> shift : nil }
+            while table.isOverfull {
+                table.coarsen()
+                shift += 1
+            }
+        }
+        self.shift = shift
+        counts = table.entries
+    }
+
     /// - Parameter numbers: Each with the number of rows that have it. NaN is left out.
     init(weighted numbers: some Sequence<(Double, Int)>) {
         counts = Dictionary(numbers.filter(\.0.isFinite).map { (SortKey.of($0), $1) }, uniquingKeysWith: +)
