@@ -34,12 +34,16 @@ extension PartitionedData {
         return try parts.reduce(name) { [isLocal = parts.job.isLocal] part in
             var listOfKey: [RowKey: Int] = [:]
             for (list, keys) in lists.enumerated() { for key in keys { listOfKey[key] = list } }
+            // Nearly all rows are in no list, and a key's lowest byte tells that without hashing the key.
+            var isLowByteListed = [Bool](repeating: false, count: 256)
+            for key in listOfKey.keys { isLowByteListed[Int(key.low & 0xFF)] = true }
             let (groups, keys) =
                 isLocal ? (part.rowGroups(variant).groupOfRow[split], []) : ([], part.rowKeys(variant)[split])
             var found = [[DescribedRow]](repeating: [], count: lists.count)
             for row in 0..<part.splits[split].rowCount {
                 let key = isLocal ? RowKey(group: groups[row]) : keys[row]
-                guard let list = listOfKey[key], found[list].count < limit else { continue }
+                guard isLowByteListed[Int(key.low & 0xFF)], let list = listOfKey[key], found[list].count < limit
+                else { continue }
                 found[list].append(
                     DescribedRow(
                         row: KeyedRow(address: part.address(split, row: row), key: key),

@@ -44,7 +44,8 @@ arrow::Result<std::shared_ptr<arrow::Array>> copy_views(const arrow::Array &arra
 /// Builds text cell by cell; `append(row, cell)` writes a cell that is not null.
 template <typename Append>
 arrow::Result<std::shared_ptr<arrow::Array>> build_texts(const arrow::Array &array, Append append) {
-    arrow::LargeStringBuilder builder;
+    arrow::LargeStringBuilder builder(arrow::system_memory_pool());
+    ARROW_RETURN_NOT_OK(builder.Reserve(array.length()));
     std::string cell;
     for (int64_t row = 0; row < array.length(); row++) {
         if (array.IsNull(row)) {

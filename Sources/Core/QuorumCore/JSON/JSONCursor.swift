@@ -73,6 +73,14 @@ package struct JSONCursor {
         _ body: (inout JSONCursor, [UInt8]) throws(JSONError) -> Void
     ) throws(JSONError) {
         var key: [UInt8] = []
+        try forEachMember(keyBuffer: &key, body)
+    }
+
+    /// Like `forEachMember(_:)`, but reads the keys into `key`, so that a reader of many objects allocates only once.
+    @inlinable
+    package mutating func forEachMember(
+        keyBuffer key: inout [UInt8], _ body: (inout JSONCursor, [UInt8]) throws(JSONError) -> Void
+    ) throws(JSONError) {
         try forEachElement(until: UInt8(ascii: "}")) { (cursor) throws(JSONError) in
             key.removeAll(keepingCapacity: true)
             try cursor.readString(into: &key)

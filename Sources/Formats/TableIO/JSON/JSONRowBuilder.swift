@@ -9,6 +9,7 @@ struct JSONRowBuilder {
     private var columns: [JSONColumnBuilder] = []
     private var positions: [String: Int] = [:]
     private var lines = RowLines()
+    private var keyBuffer: [UInt8] = []
     /// The column names if rows are arrays or scalars; empty for objects.
     private let names: [[UInt8]]
     private let options: TableOptions
@@ -27,7 +28,9 @@ struct JSONRowBuilder {
             throw JSONError("this is not a JSON object; write one object per line")
         }
         var expected = 0
-        try cursor.forEachMember { (cursor, key) throws(JSONError) in
+        var buffer = exchange(&keyBuffer, with: [])
+        defer { keyBuffer = buffer }
+        try cursor.forEachMember(keyBuffer: &buffer) { (cursor, key) throws(JSONError) in
             let index = position(of: key, expected: expected)
             guard columns[index].count <= count - taken else {
                 throw JSONError("the key '\(columns[index].name)' occurs twice; keep one")
