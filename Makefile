@@ -3,12 +3,12 @@
 .PHONY: package image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
 .PHONY: bench-daily bench-move bench-pages bench-ratios bench-rules bench-scale bench-server bench-spark bench-whisper chaos docs
 
-SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
+SWIFT_PATHS = Package.swift Sources Tests scripts/demo/FirstReport examples/swift/Package.swift examples/swift/Sources
 
 help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## /make \1  /p' $(MAKEFILE_LIST) | awk '{printf "%-18s", $$1 " " $$2; $$1 = $$2 = ""; print}'
 
-demo: ## From recordings to a training run on real speech; then a server to try (DEMO_EXIT=1: none)
+demo: ## A first report; from recordings to a training run on real speech; then a server to try (DEMO_EXIT=1: none)
 	@scripts/demo.sh
 
 test: ## The lint, the Swift tests and the core of the Python tests (Tests/core.txt)

@@ -341,6 +341,14 @@ let package = Package(
     cxxLanguageStandard: .cxx20
 )
 
+// Only the demo's build has this second executable, so that a plain `swift run` finds `quorum` alone.
+if SwiftSetting.isTestBuild {
+    package.targets.append(
+        .executableTarget(
+            name: "FirstReport", dependencies: ["DataMeasures"], path: "scripts/demo/FirstReport",
+            swiftSettings: SwiftSetting.common))
+}
+
 extension Target {
     /// A Swift module in `Sources/folder`, named after the last part of that path. `quorum` is the executable.
     ///

@@ -4,13 +4,25 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
 
+# The checks compile in under half of the build's time, so their report comes first. Nothing is compiled twice.
+build() {
+    [ -x .build/debug/quorum ] || say "compiling the checks, which takes about seven minutes on two cores"
+    scripts/build.sh debug --product FirstReport || return
+    printf '\nA first result after %d min %02d s: the report on %s, a sample with a leak.\n\n' \
+        $((SECONDS / 60)) $((SECONDS % 60)) $sample
+    .build/debug/FirstReport $sample || return
+    echo
+    [ -x .build/debug/quorum ] || say "compiling the rest of Quorum, which takes about ten minutes more"
+    scripts/build.sh debug
+}
+
+sample=examples/reviews.csv
 scripts/setup.sh demo
 # pip mostly waits for downloads, so it runs beside the build.
 scripts/install-python.sh demo &
 pip=$!
-[ -x .build/debug/quorum ] || say "compiling Quorum, which takes about twenty minutes on two slow cores"
 status=0
-scripts/build.sh debug || status=$?
+build || status=$?
 wait $pip
 [ $status = 0 ] || exit $status
 PYTHONPATH=clients/python exec .venv/bin/python scripts/demo
