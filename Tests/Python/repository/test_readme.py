@@ -1,17 +1,23 @@
-"""The README's first result is the program's real output."""
+"""The README shows the program's real output, and the demo's first result is the README's first report."""
 
-import re
-import shlex
 import subprocess
+from pathlib import Path
 
-from support.program import REPOSITORY, quorum_binary
+import pytest
+
+from support.program import REPOSITORY, is_test_build, quorum_binary
+from support.tutorial import Tutorial
 
 
-def test_the_sample_gives_the_output_that_is_shown(tmp_path):
-    command, shown = re.search(r"```console\n\$ (.*?)\n(.*?)```", (REPOSITORY / "README.md").read_text(), re.S).groups()
-    (tmp_path / "examples").symlink_to(REPOSITORY / "examples")
-    done = subprocess.run(
-        [quorum_binary(), *shlex.split(command)[1:]], cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert done.returncode == 1 and (tmp_path / "report.html").exists()
-    # A terminal wraps the lines, and the README leaves out the closing ones.
-    assert " ".join(done.stdout.split()).startswith(" ".join(shown.split()))
+def test_the_commands_print_what_is_shown(tmp_path):
+    Tutorial("README", tmp_path, REPOSITORY).run_all()
+
+
+@pytest.mark.skipif(not is_test_build(), reason="only the demo's build has FirstReport")
+def test_the_demo_prints_the_same_report_first():
+    def problems(*command):
+        done = subprocess.run([*command, "examples/reviews.csv"], cwd=REPOSITORY, capture_output=True, text=True, check=False)
+        return done.stdout.partition("\nChecks ")[0]
+
+    first = problems(Path(quorum_binary()).with_name("FirstReport"))
+    assert "FAIL" in first and first == problems(quorum_binary(), "measure")
