@@ -32,6 +32,18 @@ import Testing
         #expect(parsed as? String == value)
     }
 
+    @Test(arguments: [
+        ("\"", #"\""#), ("\\", #"\\"#), ("\u{1F}", #"\u001f"#), ("\u{7F}", #"\u007f"#), ("é", "é"), (" ", " "),
+    ])
+    func aCharacterIsEscapedAtEveryPosition(character: String, escaped: String) {
+        for before in 0..<20 {
+            for after in 0..<20 {
+                let (start, end) = (String(repeating: "a", count: before), String(repeating: "b", count: after))
+                #expect(JSONBuilder.quoted(start + character + end) == "\"\(start)\(escaped)\(end)\"")
+            }
+        }
+    }
+
     @Test(arguments: [0, 1.5, 1e-9, 123_456_789.125, 1e22, -0.1])
     func numbersRoundTrip(value: Double) throws {
         var text = JSONBuilder()

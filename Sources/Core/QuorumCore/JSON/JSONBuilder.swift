@@ -82,7 +82,7 @@ package struct JSONBuilder {
     package mutating func number(_ value: Int) { number(Int64(value)) }
 
     package mutating func number(_ value: Int64) {
-        append(upTo: 20) { $0.writeDecimal(value) }
+        append(upTo: 20) { UnsafeMutableBufferPointer(start: $0, count: 20).writeDecimal(value) }
     }
 
     /// Writes null for infinity and NaN, which JSON cannot represent.
@@ -108,20 +108,23 @@ package struct JSONBuilder {
         needsComma = false
     }
 
+    @inline(__always)
     private mutating func quote(_ text: String, isKey: Bool) {
         var utf8 = text
         let isPlain = utf8.withUTF8 { source in
-            guard !source.needsJSONEscapes else { return false }
-            append(upTo: source.count + 3) { token in
+            append(upTo: source.count &+ 3) { token in
+                guard source.copyCheckingIsPlainJSON(to: token + 1) else { return nil }
                 token[0] = UInt8(ascii: "\"")
-                UnsafeMutableRawBufferPointer(rebasing: token[1...]).copyMemory(from: .init(source))
                 token[source.count &+ 1] = UInt8(ascii: "\"")
                 token[source.count &+ 2] = UInt8(ascii: ":")
                 return source.count &+ (isKey ? 3 : 2)
             }
-            return true
         }
-        guard !isPlain else { return }
+        if !isPlain { quoteEscaping(text, isKey: isKey) }
+    }
+
+    @inline(never)
+    private mutating func quoteEscaping(_ text: String, isKey: Bool) {
         var escaped: [UInt8] = []
         escaped.appendJSONString(text)
         if isKey { escaped.append(UInt8(ascii: ":")) }
@@ -135,36 +138,47 @@ package struct JSONBuilder {
     }
 
     private mutating func open(_ bracket: UInt8) {
-        withUnsafeBytes(of: bracket) { append($0) }
+        append(bracket)
         needsComma = false
     }
 
     private mutating func close(_ bracket: UInt8) {
         needsComma = false
-        withUnsafeBytes(of: bracket) { append($0) }
+        append(bracket)
+    }
+
+    @inline(__always)
+    private mutating func append(_ byte: UInt8) {
+        append(upTo: 1) { space in
+            space.pointee = byte
+            return 1
+        }
     }
 
     @inline(__always)
     private mutating func append(_ token: UnsafeRawBufferPointer) {
         append(upTo: token.count) { space in
-            space.copyMemory(from: token)
+            UnsafeMutableRawBufferPointer(start: space, count: token.count).copyMemory(from: token)
             return token.count
         }
     }
 
     /// Appends a token, after a comma if one is due.
     ///
-    /// - Parameter write: Returns the token's length.
-    @inline(__always)
-    private mutating func append(upTo maxLength: Int, _ write: (UnsafeMutableRawBufferPointer) -> Int) {
-        let start = count + (needsComma ? 1 : 0)
+    /// - Parameter write: Fills up to `maxLength` bytes and returns the token's length, or nil to append nothing.
+    /// - Returns: Whether a token was appended.
+    @inline(__always) @discardableResult
+    private mutating func append(upTo maxLength: Int, _ write: (UnsafeMutablePointer<UInt8>) -> Int?) -> Bool {
+        let start = count &+ (needsComma ? 1 : 0)
         if start + maxLength >= buffer.count { grow(by: maxLength) }
-        let length = buffer.withUnsafeMutableBytes { [count] buffer in
+        let length = buffer.withUnsafeMutableBufferPointer { [count] buffer in
             buffer[count] = UInt8(ascii: ",")
-            return write(UnsafeMutableRawBufferPointer(rebasing: buffer[start...]))
+            return write(buffer.baseAddress! + start)
         }
-        count = start + length
+        guard let length else { return false }
+        count = start &+ length
         needsComma = true
+        return true
     }
 
     @inline(never)

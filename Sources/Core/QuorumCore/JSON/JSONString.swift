@@ -10,7 +10,7 @@ extension [UInt8] {
     /// Copies each run of bytes that needs no escaping in one step.
     private mutating func appendEscaped(_ bytes: UnsafeBufferPointer<UInt8>) {
         var start = 0
-        for (index, byte) in bytes.enumerated() where byte.jsonEscapeFlag != 0 {
+        for (index, byte) in bytes.enumerated() where byte.jsonEscapeFlags != 0 {
             append(contentsOf: UnsafeBufferPointer(rebasing: bytes[start..<index]))
             start = index + 1
             switch byte {
@@ -28,16 +28,40 @@ extension [UInt8] {
 }
 
 extension UnsafeBufferPointer<UInt8> {
+    /// Copies the bytes, and returns whether a JSON string can hold them as they are.
+    ///
+    /// Most names and values are too short to repay a call of `memcpy`, so this checks and copies a word at a time. The
+    /// last word overlaps the one before it.
     @inline(__always)
-    var needsJSONEscapes: Bool { reduce(0) { $0 | $1.jsonEscapeFlag } != 0 }
+    func copyCheckingIsPlainJSON(to destination: UnsafeMutablePointer<UInt8>) -> Bool {
+        guard let source = UnsafeRawPointer(baseAddress) else { return true }
+        @inline(__always)
+        func copy<Word: FixedWidthInteger & UnsignedInteger & BitwiseCopyable>(_: Word.Type, at offset: Int) -> Word {
+            let word = source.loadUnaligned(fromByteOffset: offset, as: Word.self)
+            UnsafeMutableRawPointer(destination).storeBytes(of: word, toByteOffset: offset, as: Word.self)
+            return word.jsonEscapeFlags
+        }
+        switch count {
+        case 0: return true
+        case ..<4:
+            return copy(UInt8.self, at: 0) | copy(UInt8.self, at: count / 2) | copy(UInt8.self, at: count - 1) == 0
+        case ..<8: return copy(UInt32.self, at: 0) | copy(UInt32.self, at: count - 4) == 0
+        default:
+            var flags = copy(UInt64.self, at: count - 8)
+            for word in 0..<(count - 1) / 8 { flags |= copy(UInt64.self, at: 8 &* word) }
+            return flags == 0
+        }
+    }
 }
 
-extension UInt8 {
-    /// 1 if the byte must be escaped. Without a branch, a loop over it compiles to vector instructions.
+extension FixedWidthInteger where Self: UnsignedInteger {
+    /// Nonzero if any of the bytes must be escaped: a control character, a quote or a backslash.
     @inline(__always)
-    fileprivate var jsonEscapeFlag: UInt8 {
-        func flag(_ condition: Bool) -> UInt8 { condition ? 1 : 0 }
-        let isControl = flag(self < 0x20) | flag(self == 0x7F)
-        return isControl | flag(self == UInt8(ascii: "\"")) | flag(self == UInt8(ascii: "\\"))
+    fileprivate var jsonEscapeFlags: Self {
+        let ones = Self.max / 0xFF
+        // Subtracting the limit from a smaller byte sets its high bit.
+        func below(_ limit: Self, in word: Self) -> Self { (word &- ones &* limit) & ~word & (ones &* 0x80) }
+        func equal(to byte: UInt8) -> Self { below(1, in: self ^ (ones &* Self(truncatingIfNeeded: byte))) }
+        return below(0x20, in: self) | equal(to: 0x7F) | equal(to: UInt8(ascii: "\"")) | equal(to: UInt8(ascii: "\\"))
     }
 }

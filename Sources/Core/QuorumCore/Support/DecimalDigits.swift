@@ -1,8 +1,8 @@
 extension [UInt8] {
     /// Appends the decimal digits of `value`, padded with zeros to at least `width` digits.
     package mutating func appendDecimal(_ value: Int64, width: Int = 1) {
-        withUnsafeTemporaryAllocation(byteCount: 21, alignment: 1) { digits in
-            append(contentsOf: UnsafeRawBufferPointer(rebasing: digits[..<digits.writeDecimal(value, width: width)]))
+        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 21 + width) { digits in
+            append(contentsOf: digits.extracting(..<digits.writeDecimal(value, width: width)))
         }
     }
 }
@@ -12,17 +12,16 @@ extension String {
     package func appending(decimal value: Int64, width: Int = 1) -> String {
         var start = self
         return start.withUTF8 { start in
-            withUnsafeTemporaryAllocation(byteCount: start.count + 21 + width, alignment: 1) { text in
-                text.copyMemory(from: UnsafeRawBufferPointer(start))
-                let rest = UnsafeMutableRawBufferPointer(rebasing: text[start.count...])
-                let count = start.count + rest.writeDecimal(value, width: width)
-                return String(decoding: UnsafeRawBufferPointer(rebasing: text[..<count]), as: UTF8.self)
+            withUnsafeTemporaryAllocation(of: UInt8.self, capacity: start.count + 21 + width) { text in
+                let length = text.initialize(fromContentsOf: start)
+                let count = length + text.extracting(length...).writeDecimal(value, width: width)
+                return String(decoding: UnsafeBufferPointer(start: text.baseAddress, count: count), as: UTF8.self)
             }
         }
     }
 }
 
-extension UnsafeMutableRawBufferPointer {
+extension UnsafeMutableBufferPointer<UInt8> {
     /// Writes a number at the start, with leading zeros up to `width` digits, and returns its length.
     @inline(__always)
     func writeDecimal(_ value: Int64, width: Int = 1) -> Int {

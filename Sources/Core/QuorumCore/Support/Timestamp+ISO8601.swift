@@ -15,8 +15,7 @@ extension Timestamp {
         return String(unsafeUninitializedCapacity: 32) { text in
             var count = 0
             func append(_ field: Int64, width: Int = 2, then separator: Unicode.Scalar) {
-                let rest = UnsafeMutableRawBufferPointer(UnsafeMutableBufferPointer(rebasing: text[count...]))
-                count += rest.writeDecimal(field, width: width) + 1
+                count += text.extracting(count...).writeDecimal(field, width: width) + 1
                 text[count - 1] = UInt8(ascii: separator)
             }
             append(Int64(date.year), width: 4, then: "-")
