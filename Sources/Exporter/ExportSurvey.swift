@@ -40,6 +40,8 @@ struct ExportSurvey: Sendable {
     private(set) var languages: Set<String> = []
     private(set) var licences: Set<String> = []
     private(set) var sources: Set<SourceID> = []
+    /// The source of the previous example, which the next one usually shares.
+    private var latestSource: SourceID?
     /// The number of sources with each name, without its folders and its extension.
     private(set) var sourceStems: [String: Int] = [:]
     private(set) var sourcesWithoutLicence: Set<SourceID> = []
@@ -104,7 +106,7 @@ struct ExportSurvey: Sendable {
         for part in example.tasks {
             splitsByOrdinal[part.ordinal] = part.split
             turnMembers.formUnion(part.task.turnMembers)
-            add(part.source)
+            if part.chunk.source != latestSource { add(part.source) }
         }
         hasFiles = hasFiles || !example.task.files.isEmpty
         hasTools = hasTools || example.tools != nil
@@ -133,6 +135,7 @@ struct ExportSurvey: Sendable {
     }
 
     private mutating func add(_ source: Source) {
+        latestSource = source.id
         guard sources.insert(source.id).inserted else { return }
         sourceStems[ExampleKey.stem(of: source.filename), default: 0] += 1
         if let language = source.details.language, !language.isEmpty { languages.insert(language) }

@@ -1,5 +1,7 @@
 /// A column of an export. Writers, the dataset card and the Croissant file all work from this one declaration.
-struct ExportColumn: Sendable {
+///
+/// This is a class because writers visit each column for each row, and each copy of a struct would retain its members.
+final class ExportColumn: Sendable {
     let name: String
     let type: ColumnType
     /// A phrase for the dataset card, in Markdown.

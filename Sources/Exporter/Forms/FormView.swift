@@ -16,6 +16,10 @@ final class FormView: Sendable {
     /// Whether each pair of a ranking is a row, as if it had been asked as a comparison.
     let splitsRanking: Bool
     // These are asked for each row.
+    /// The kind of `question`.
+    let kind: TaskKind?
+    /// Whether the vote on each question is derived from the answers, and reported under its name.
+    let namesQuestions: Bool
     let fileFields: [FormField]
     let chatFields: [FormField]
     /// The fields with words that the question responds to. What it compares or edits is a response itself.
@@ -32,6 +36,8 @@ final class FormView: Sendable {
         self.form = form
         self.question = question ?? form.bareQuestion
         extracted = question
+        kind = self.question?.kind
+        namesQuestions = form.encoding == .object
         whole = project
         fileFields = form.fileFields
         chatFields = form.fields.filter { $0.type == .chat }
@@ -79,9 +85,6 @@ final class FormView: Sendable {
 
     var questions: [QuestionSettings] { question.map { [$0] } ?? form.questions }
     var rule: FormQuestion { whole.formQuestion }
-
-    /// Whether the vote on each question is derived from the answers, and reported under its name.
-    var namesQuestions: Bool { form.encoding == .object }
 
     private static func context(of question: QuestionSettings?, in form: Form) -> [FormField] {
         let compared = question.flatMap { $0.ordersOptions ? $0.options : nil } ?? []

@@ -23,12 +23,17 @@ struct ExportMeasures {
     private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
     /// Rows that were chosen by their label lack the other labels, so chance seems to explain all of their agreement.
     private let isChosenByLabel: Bool
+    /// Whether each row's label is one of a few values.
+    private let countsLabels: Bool
+    private let hasTextMedium: Bool
 
     init(_ view: FormView) {
         let project = view.project
         isChosenByLabel = !view.subject.keep.isEmpty
         asked = view.question
         sole = view.question == nil ? nil : project.questions[0]
+        countsLabels = sole?.hasClasses == true
+        hasTextMedium = view.form.medium == .text
         questions = (sole == nil ? project.questions : []).filter(\.isIndependent).map {
             ($0, VoteCodes(storesSingleVotes: false))
         }
@@ -44,7 +49,7 @@ struct ExportMeasures {
         let split = example.split
         rows[split] += 1
         add(example.task, of: example)
-        if sole?.hasClasses == true {
+        if countsLabels {
             labels[example.label.label, default: SplitCounts()][split] += 1
         }
         if let span = example.audio {
@@ -58,7 +63,7 @@ struct ExportMeasures {
         let split = example.split
 
         // A main recording is added when it is read.
-        if task.view.form.medium == .text, example.audio == nil {
+        if hasTextMedium, example.audio == nil {
             contents.add(Self.hash(task.identity, seed: UInt64(example.part?.number ?? 0)), in: split)
         }
         for index in questions.indices {

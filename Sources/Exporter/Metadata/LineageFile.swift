@@ -28,7 +28,7 @@ struct LineageFile {
     }
 
     mutating func write(_ example: Example, shard: String, row: Int, from page: LineagePage) throws(ExportError) {
-        let source = if let source, source.id == example.source.id { source } else { EncodedSource(example.source) }
+        let source = if let source, source.id == example.chunk.source { source } else { EncodedSource(example.source) }
         self.source = source
         line.removeAll()
         line.object { [version, decision, isForWhisper] line in

@@ -30,8 +30,9 @@ extension ExamplePages {
     }
 
     private func lineage(_ examples: [Example]) async throws(ExportError) -> LineagePage {
+        let withPartners = examples + examples.compactMap(\.rejected)
         func tasks(labeledBy method: String) -> [TaskID] {
-            Array(Set(examples.flatMap(\.tasks).filter { $0.label.method == method }.map(\.label.task)))
+            Array(Set(withPartners.filter { $0.label.method == method }.map(\.label.task)))
         }
         do {
             let decisions = try await store.versions.adjudications(

@@ -30,7 +30,7 @@ struct PreferencePair {
             let reply = [view.subject.chats?.reply].compactMap { $0 }
             self.init(task, chosen: task.fields.plainText(of: reply), rejected: other.fields.plainText(of: reply))
             rejectedTask = other
-        } else if let question = view.question, question.kind == .text, let original = question.prefill {
+        } else if view.kind == .text, let original = view.question?.prefill {
             self.init(task, chosen: example.answer, rejected: task.fields.values[original]?.answer ?? "")
         } else {
             self.init(example)
@@ -98,7 +98,7 @@ extension Example {
     /// The texts that its label puts in order, and the question that reads the label.
     var orderedTexts: (question: QuestionSettings, texts: [String])? {
         if let pair = passage?.pair { return (Self.comparison, [pair.a, pair.b]) }
-        guard task.view.question?.kind == .ranking, let question = task.view.question, question.ordersOptions else {
+        guard task.view.kind == .ranking, let question = task.view.question, question.ordersOptions else {
             return nil
         }
         return (question, task.fields.options(of: question).map { $0.answer ?? "" })
