@@ -3,7 +3,7 @@ internal import DurableFiles
 internal import LabelStore
 internal import QuorumCore
 
-/// One export. A first pass surveys the version, and a second pass writes the files.
+/// One export. A first pass surveys the version, and a second pass writes the files. All passes share one spool.
 struct ExportRun {
     let version: DatasetVersion
     let project: Project
@@ -18,6 +18,7 @@ struct ExportRun {
     let timingRevision: Int64?
     let threads: Int
     let pageLength: Int
+    let spool: ExampleSpool
     /// Set if each row is made of two tasks.
     var pairs: ReplyPairs?
 
@@ -28,25 +29,24 @@ struct ExportRun {
         // Only the first pass, which has no selection yet, looks for caveats.
         let needsPauses = format.usesWordTimes(with: options) || format.info.checksPauses && selection == nil
         return ExamplePages(
-            of: version, in: store, pageLength: pageLength, selection: selection, tags: tags,
+            of: version, in: store, pageLength: pageLength, spool: spool, selection: selection, tags: tags,
             withTimings: timingRevision != nil,
             waveforms: needsPauses ? media : nil, view: view, pairs: pairs)
     }
 
     func write(
-        to path: String, gate: (any ExportGate)?, progress: ExportProgress.Handler?
+        to staging: StagedFolder, gate: (any ExportGate)?, progress: ExportProgress.Handler?
     ) async throws(ExportError) -> ExportResult {
-        let staging = try writing { () throws(FileError) in try StagedFolder(for: path) }
-        // A rerun that stops before writing, such as at the gate, must not discard the shards of a crashed run.
-        staging.keepsLeftovers = true
         let columns = options.columns.union(format.info.impliedColumns)
-        let extras = try await ExtraColumns.load(columns, of: version, project: project, view: view, from: store)
+        let extras = try await ExtraColumns.load(
+            columns, of: project,
+            from: ExamplePages(of: version, in: store, pageLength: pageLength, spool: spool, view: view))
         let (survey, plan) = try await surveyAndPlan(extras: extras)
         let context = makeContext(survey: survey, plan: plan, extras: extras)
         let dataset = try format.implementation.init(context)
         let selection = survey.splitsByOrdinal
         let rows = ExportedRows(
-            version: version, store: store, splitsByOrdinal: selection, form: exportedForm,
+            version: version, store: store, spool: spool, splitsByOrdinal: selection, form: exportedForm,
             holdsLabels: view.subject.chats == nil)
         let gateResult = try await gate?.enforce(on: rows) ?? .notChecked
         // Otherwise the memory that the gate freed would add to that of the writers.
@@ -66,6 +66,7 @@ struct ExportRun {
             measures: ExportMeasures(view),
             onProgress: progress
         ).run(pages(selection: selection))
+        spool.discard()
 
         // Likewise, the writers' memory would add to that of the agreement coefficients.
         return_free_memory()
@@ -86,7 +87,8 @@ struct ExportRun {
         try folder.write(manifest.json(), to: Manifest.fileName)
 
         try await publish(staging, removing: journal)
-        let examples = OrdinalSet(selection.indices.lazy.filter { selection[$0] != nil })
+        var examples = OrdinalSet()
+        for ordinal in selection.indices where selection[ordinal] != nil { examples.insert(ordinal) }
         return ExportResult(manifest: manifest, version: version, examples: examples, notices: survey.noticeTexts)
     }
 

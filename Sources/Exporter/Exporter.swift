@@ -1,3 +1,4 @@
+internal import DurableFiles
 package import LabelStore
 package import QuorumCore
 
@@ -13,11 +14,13 @@ package enum Exporter {
     /// - Parameters:
     ///   - threads: The number of threads that read recordings and compute features.
     ///   - pageLength: The number of examples to read from the database at a time.
-    /// - Complexity: Two passes over the version, or three to pair tasks. Buffers are bounded, whatever the size of the shards.
+    /// - Complexity: The examples are read from the database once, and kept on the disk of `out` for the later passes.
+    ///   Buffers are bounded, whatever the size of the shards.
     @discardableResult
     package static func export(
         _ id: VersionID, from store: LabelStore, media: any RecordingFiles, format: ExportFormat, to out: String,
-        options: ExportOptions, threads: Int = 1, pageLength: Int = 200, gate: (any ExportGate)? = nil,
+        options: ExportOptions, threads: Int = 1, pageLength: Int = ExamplePages.defaultLength,
+        gate: (any ExportGate)? = nil,
         progress: ExportProgress.Handler? = nil
     ) async throws(ExportError) -> ExportResult {
         precondition(threads > 0, "An export needs a thread")
@@ -40,13 +43,17 @@ package enum Exporter {
         options.question = subject.questionName
         let format = (subject.chats == nil ? nil : format.chatsVariant) ?? format
         let view = FormView(project, subject: subject, format: format)
+        let staging = try writing { () throws(FileError) in try StagedFolder(for: out) }
+        // A rerun that stops before writing, such as at the gate, must not discard the shards of a crashed run.
+        staging.keepsLeftovers = true
         var run = ExportRun(
             version: version, project: view.project, view: view, store: store, media: media, format: format,
-            options: options, tags: tags, timingRevision: timingRevision, threads: threads, pageLength: pageLength)
+            options: options, tags: tags, timingRevision: timingRevision, threads: threads, pageLength: pageLength,
+            spool: ExampleSpool(in: staging.path))
         return try await withTaskExecutorPreference(BlockingIOExecutor()) {
             () async throws(ExportError) -> ExportResult in
             if subject.pairsTasks { run.pairs = try await run.findPairs() }
-            return try await run.write(to: out, gate: gate, progress: progress)
+            return try await run.write(to: staging, gate: gate, progress: progress)
         }
     }
 }

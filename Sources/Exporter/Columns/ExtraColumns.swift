@@ -7,8 +7,6 @@ internal import QuorumCore
 /// Annotator reliability and the types of imported columns come from the whole version, so an example has the same
 /// values in every format and under every filter.
 struct ExtraColumns {
-    private static let pageLength = 500
-
     private let project: Project
     /// nil for a whole form.
     private let question: QuestionSettings?
@@ -19,11 +17,10 @@ struct ExtraColumns {
     /// - Throws: `ExportError` if a column does not apply to the version, unless all columns were requested.
     /// - Complexity: One pass over the version if a requested column depends on other examples.
     static func load(
-        _ requested: Set<ExtraColumn>, of version: DatasetVersion, project: Project, view: FormView,
-        from store: LabelStore
+        _ requested: Set<ExtraColumn>, of project: Project, from pages: ExamplePages
     ) async throws(ExportError) -> [ExportColumn] {
-        var builder = ExtraColumns(project, isWhole: view.question == nil)
-        try await builder.scan(ExamplePages(of: version, in: store, pageLength: pageLength, view: view), for: requested)
+        var builder = ExtraColumns(project, isWhole: pages.view.question == nil)
+        try await builder.scan(pages, for: requested)
         var columns: [ExportColumn] = []
         for column in ExtraColumn.allCases where requested.contains(column) {
             guard let obstacle = column.obstacle(kind: project.kind, hasAudio: builder.hasAudio) else {

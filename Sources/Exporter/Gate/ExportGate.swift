@@ -26,6 +26,7 @@ extension ExportGate {
 package struct ExportedRows: Sendable {
     let version: DatasetVersion
     let store: LabelStore
+    let spool: ExampleSpool
     /// Each example's split; nil for examples that are erased, filtered out or skipped by the format.
     let splitsByOrdinal: [Split?]
     /// The fields and questions of a form that are exported.
@@ -43,7 +44,7 @@ package struct ExportedRows: Sendable {
 
     /// Loads the examples for measuring.
     package func table(withVotes: Bool) async throws(ExportError) -> VersionTable {
-        try await VersionTable.load(version.id, from: store, withVotes: withVotes, narrowedTo: form) {
+        try await VersionTable.load(version.id, from: store, spool: spool, withVotes: withVotes, narrowedTo: form) {
             splitsByOrdinal[$0] != nil
         }
     }

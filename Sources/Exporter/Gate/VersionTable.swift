@@ -38,13 +38,18 @@ package struct VersionTable: Sendable {
         "source", "group", "start", "end", "support", "votes", "agreement", LabelSource.column,
     ]
 
-    private static let pageLength = 1000
+    private static let votesPerPage = 1000
+
+    /// Loads all examples of a version, with their votes.
+    package static func load(_ version: VersionID, from store: LabelStore) async throws(ExportError) -> VersionTable {
+        try await load(version, from: store, spool: nil, withVotes: true, narrowedTo: nil) { _ in true }
+    }
 
     /// - Parameter part: Some of the fields and questions of the project's form.
     /// - Parameter isIncluded: Selects examples by their ordinal.
-    package static func load(
-        _ version: VersionID, from store: LabelStore, withVotes: Bool = true, narrowedTo part: Form? = nil,
-        where isIncluded: (Int) -> Bool = { _ in true }
+    static func load(
+        _ version: VersionID, from store: LabelStore, spool: ExampleSpool?, withVotes: Bool, narrowedTo part: Form?,
+        where isIncluded: (Int) -> Bool
     ) async throws(ExportError) -> VersionTable {
         let frozen: DatasetVersion
         let project: Project
@@ -65,7 +70,7 @@ package struct VersionTable: Sendable {
         var areReviewed: [TaskID: Bool] = [:]
         var hasPassages = false
         var hasRecordings = false
-        let pages = ExamplePages(of: frozen, in: store, pageLength: pageLength, view: view)
+        let pages = ExamplePages(of: frozen, in: store, spool: spool, view: view)
         try await pages.read { (page) throws(ExportError) in
             for example in page where isIncluded(example.ordinal) {
                 batches[example.split, default: ExampleBatch(form)].append(example)
@@ -132,7 +137,7 @@ package struct VersionTable: Sendable {
         while !tasks.isEmpty {
             let page: [VersionVote]
             do {
-                page = try await store.versions.votes(of: version, after: last, limit: pageLength)
+                page = try await store.versions.votes(of: version, after: last, limit: votesPerPage)
             } catch {
                 throw ExportError(store: error)
             }
@@ -140,7 +145,7 @@ package struct VersionTable: Sendable {
                 guard let isReviewed = tasks[vote.task] else { continue }
                 batch.append(vote, on: vote.task.description, isReviewed: isReviewed)
             }
-            guard let lastVote = page.last, page.count == pageLength else { break }
+            guard let lastVote = page.last, page.count == votesPerPage else { break }
             last = lastVote.annotation
         }
         return batch

@@ -16,7 +16,7 @@ package struct ExampleDetails: Sendable {
         async throws(ExportError) -> [Self]
     {
         var details: [Self] = []
-        try await ExamplePages(of: version, in: store, pageLength: 1000, view: FormView(project)).read {
+        try await ExamplePages(of: version, in: store, view: FormView(project)).read {
             (page) throws(ExportError) in
             details += page.map { Self($0) }
         }

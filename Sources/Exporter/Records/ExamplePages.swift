@@ -3,10 +3,14 @@ internal import QuorumCore
 
 /// Reads the examples of a version in order, a page at a time.
 struct ExamplePages: Sendable {
+    /// The usual number of examples on a page. Passes with the same length can share an `ExampleSpool`.
+    static let defaultLength = 500
+
     let version: VersionID
     let store: LabelStore
     let view: FormView
     private let pageLength: Int
+    private let spool: ExampleSpool?
     /// Nil to keep them.
     private let tags: TranscriptTags?
     private let withTimings: Bool
@@ -17,9 +21,12 @@ struct ExamplePages: Sendable {
     private let selection: [Split?]?
     private let pairs: ReplyPairs?
 
-    /// - Parameter selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
+    /// - Parameters:
+    ///   - spool: Where the pages are kept between passes. Nil reads them from the database each time.
+    ///   - selection: The split of each example to read, by ordinal, from an earlier pass. Nil reads all.
     init(
-        of version: DatasetVersion, in store: LabelStore, pageLength: Int, selection: [Split?]? = nil,
+        of version: DatasetVersion, in store: LabelStore, pageLength: Int = defaultLength, spool: ExampleSpool? = nil,
+        selection: [Split?]? = nil,
         tags: TranscriptTags? = nil, withTimings: Bool = false, waveforms: (any RecordingFiles)? = nil, view: FormView,
         pairs: ReplyPairs? = nil
     ) {
@@ -31,6 +38,7 @@ struct ExamplePages: Sendable {
         self.version = version.id
         self.store = store
         self.pageLength = pageLength
+        self.spool = spool
         exampleCount = version.exampleCount
         self.selection = selection
     }
@@ -68,7 +76,7 @@ struct ExamplePages: Sendable {
         var rows: [VersionExample]
         var partners: [VersionExample] = []
         do {
-            rows = try await store.versions.examples(of: version, ordinals: ordinals, splits: splits)
+            rows = try await store.versions.examples(of: version, unpacking: packedPage(at: ordinals), splits: splits)
             if let selection { rows.removeAll { selection[$0.ordinal] == nil } }
             if let pairs {
                 let rejected = rows.compactMap { pairs.rejected[$0.ordinal] }
@@ -85,6 +93,13 @@ struct ExamplePages: Sendable {
             uniqueKeysWithValues: try await examples(of: partners, withVotes: withVotes).map { ($0.ordinal, $0) })
         // A partner is missing only if it was erased during the export, which then fails.
         return tasks.map { task in pairs.rejected[task.ordinal].flatMap { rejected[$0] }.map(task.preferred) ?? task }
+    }
+
+    private func packedPage(at ordinals: Range<Int>) async throws(StoreError) -> PackedRows {
+        if let page = spool?.page(at: ordinals) { return page }
+        let page = try await store.versions.packedExamples(of: version, ordinals: ordinals)
+        spool?.add(page, at: ordinals)
+        return page
     }
 
     private func examples(of rows: [VersionExample], withVotes: Bool) async throws(ExportError) -> [Example] {

@@ -18,7 +18,7 @@ package struct UntimedChunk: Sendable {
         // Asking for the segments keeps their transcripts together with their chunk.
         let asked = try format.question(named: question, of: project).map { project.form.segments(of: $0) ?? $0 }
         let pages = ExamplePages(
-            of: version, in: store, pageLength: 200, withTimings: true,
+            of: version, in: store, withTimings: true,
             view: FormView(project, subject: ExportSubject(question: asked)))
         var chunks: [UntimedChunk] = []
         try await pages.read { (examples) throws(ExportError) in

@@ -43,23 +43,32 @@ extension VersionStore {
 
     /// Returns a range of a version's examples in order, without erased ones.
     ///
-    /// - Parameters:
-    ///   - splits: Those of the version, for reading many pages. Looking splits up doubles the time.
-    ///   - withAnnotations: Whether to list each label's supporting answers.
-    package func examples(
-        of version: VersionID, ordinals: Range<Int>, splits: GroupSplits? = nil, withAnnotations: Bool = false
-    ) async throws(StoreError) -> [VersionExample] {
+    /// - Parameter withAnnotations: Whether to list each label's supporting answers.
+    package func examples(of version: VersionID, ordinals: Range<Int>, withAnnotations: Bool = false)
+        async throws(StoreError) -> [VersionExample]
+    {
         try await read { (db) throws(StoreError) in
             let supporters = withAnnotations ? try db.supporters(of: version, ordinals) : [:]
             let examples: [ExampleRow] = try db.fetchAll(
-                """
-                SELECT \(ExampleRow.columns(split: splits == nil ? "COALESCE(d.split, g.split)" : "d.split"))
-                FROM version_example d \(splits == nil ? VersionExample.groupJoin : "")
-                JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
-                WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
-                ORDER BY d.ordinal
-                """, version, ordinals.lowerBound, ordinals.upperBound)
-            return try db.completed(examples, of: version, splits: splits, supporters: supporters)
+                ExampleRow.range(split: "COALESCE(d.split, g.split)", joining: VersionExample.groupJoin), version,
+                ordinals.lowerBound, ordinals.upperBound)
+            return try db.completed(examples, of: version, splits: nil, supporters: supporters)
+        }
+    }
+
+    /// Returns a range of a version's examples as bytes, for `examples(of:unpacking:splits:)`.
+    package func packedExamples(of version: VersionID, ordinals: Range<Int>) async throws(StoreError) -> PackedRows {
+        try await read { (db) throws(StoreError) in
+            try db.fetchPacked(ExampleRow.range(split: "d.split"), version, ordinals.lowerBound, ordinals.upperBound)
+        }
+    }
+
+    /// Decodes the result of `packedExamples`, and adds each example's source and split.
+    package func examples(of version: VersionID, unpacking rows: PackedRows, splits: GroupSplits)
+        async throws(StoreError) -> [VersionExample]
+    {
+        try await read { (db) throws(StoreError) in
+            try db.completed(rows.decodeAll(), of: version, splits: splits, supporters: [:])
         }
     }
 
@@ -177,9 +186,16 @@ extension VersionStore.Transaction {
     fileprivate func completed(
         _ examples: [ExampleRow], of version: VersionID, splits: GroupSplits?, supporters: [TaskID: [Annotation]]
     ) throws(StoreError) -> [VersionExample] {
-        let sources = try sources(Set(examples.lazy.map(\.chunk.source)), in: version).mapValues(SharedSource.init)
+        // Consecutive examples usually share a source, so only a change of source needs a lookup.
+        var ids: [SourceID] = []
+        for index in examples.indices where examples[index].chunk.source != ids.last {
+            ids.append(examples[index].chunk.source)
+        }
+        let sources = try sources(Set(ids), in: version).mapValues(SharedSource.init)
+        var source: SharedSource?
         return try examples.map { (example) throws(StoreError) in
-            guard let source = sources[example.chunk.source], let split = example.split ?? splits?[example.group] else {
+            if source?.value.id != example.chunk.source { source = sources[example.chunk.source] }
+            guard let source, let split = example.split ?? splits?[example.group] else {
                 throw StoreError(.corrupt, "Example \(example.ordinal) has no source or no split.")
             }
             return VersionExample(
@@ -197,9 +213,27 @@ extension VersionStore.Transaction {
 
 /// The split of each group of a version. Looking each one up in the database would read its pages in random order.
 package struct GroupSplits: Sendable {
-    fileprivate let outsideTraining: [ByteKey: Split]
+    /// A group's name, compared by its bytes. Unequal hashes decide most comparisons without reading the names.
+    fileprivate struct Group: Hashable {
+        private let hash: UInt64
+        private let name: String
 
-    fileprivate subscript(group: String) -> Split { outsideTraining[ByteKey(Array(group.utf8))] ?? .train }
+        init(_ name: String) {
+            var name = name
+            hash = name.withUTF8 { ByteHash.hash(UnsafeRawBufferPointer($0), seed: 0) }
+            self.name = name
+        }
+
+        static func == (left: Group, right: Group) -> Bool {
+            left.hash == right.hash && left.name.utf8.elementsEqual(right.name.utf8)
+        }
+
+        func hash(into hasher: inout Hasher) { hasher.combine(hash) }
+    }
+
+    fileprivate let outsideTraining: [Group: Split]
+
+    fileprivate subscript(group: String) -> Split { outsideTraining[Group(group)] ?? .train }
 }
 
 extension VersionStore {
@@ -210,7 +244,7 @@ extension VersionStore {
             )
             .decodeAll(String.self, Split.self)
             return GroupSplits(
-                outsideTraining: Dictionary(uniqueKeysWithValues: groups.map { (ByteKey(Array($0.utf8)), $1) }))
+                outsideTraining: Dictionary(uniqueKeysWithValues: groups.map { (GroupSplits.Group($0), $1) }))
         }
     }
 }
@@ -231,6 +265,16 @@ extension ExampleRow: RowDecodable {
     /// Columns of `version_example d`, `chunk c` and `task t`.
     static func columns(split: String) -> ColumnList {
         "d.ordinal, d.group_name, \(StoredLabel.columns), \(Chunk.columns), t.item, \(split)"
+    }
+
+    /// SQL for the examples of version `$1` with ordinals from `$2` to before `$3`, in order and without erased ones.
+    static func range(split: String, joining join: String = "") -> String {
+        """
+        SELECT \(columns(split: split)) FROM version_example d \(join)
+        JOIN task t ON t.id = d.task JOIN chunk c ON c.id = t.chunk JOIN source s ON s.id = c.source
+        WHERE d.version = $1 AND d.ordinal >= $2 AND d.ordinal < $3 AND \(VersionExample.hasContent)
+        ORDER BY d.ordinal
+        """
     }
 
     init(row: inout Row) throws(StoreError) {

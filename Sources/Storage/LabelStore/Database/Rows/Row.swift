@@ -9,10 +9,16 @@ internal import QuorumCore
 ///
 /// `decode` throws unless it reads every column, so a query that gets out of step with its reader fails on first use.
 struct Row: Sendable {
+    /// Columns that are converted only when they are read. Their row never leaves the call that lends it.
+    private enum Borrowed {
+        case statement(OpaquePointer)
+        case packed(UnsafePointer<PackedValue>)
+    }
+
     /// The values of the whole result in row-major order. Rows share this array to avoid an allocation per row.
     private let storage: [SQLValue]
-    /// If set, columns are read from here instead. Such a row never leaves the call of `Connection.forEachRow`.
-    nonisolated(unsafe) private var statement: OpaquePointer?
+    /// If set, columns are read from here instead.
+    nonisolated(unsafe) private var borrowed: Borrowed?
     private let indices: Range<Int>
     /// The index in `storage` of the next column to read.
     private var cursor: Int
@@ -25,9 +31,14 @@ struct Row: Sendable {
         }
     }
 
-    /// The current row of an SQLite statement. Columns that are skipped are never converted.
+    /// The current row of an SQLite statement.
     static func current(of statement: OpaquePointer, width: Int) -> Row {
-        Row(storage: [], statement: statement, indices: 0..<width, cursor: 0)
+        Row(storage: [], borrowed: .statement(statement), indices: 0..<width, cursor: 0)
+    }
+
+    /// A row of `PackedRows`.
+    static func packed(_ columns: UnsafePointer<PackedValue>, width: Int) -> Row {
+        Row(storage: [], borrowed: .packed(columns), indices: 0..<width, cursor: 0)
     }
 
     /// All columns, read or not.
@@ -35,7 +46,11 @@ struct Row: Sendable {
 
     @inline(__always)
     private func value(at index: Int) -> SQLValue {
-        if let statement { SQLValue(column: index, of: statement) } else { storage[index] }
+        switch borrowed {
+        case .statement(let statement): SQLValue(column: index, of: statement)
+        case .packed(let columns): columns[index].value
+        case nil: storage[index]
+        }
     }
 }
 
@@ -60,8 +75,11 @@ extension Row {
 
     var isNextNull: Bool {
         guard cursor < indices.upperBound else { return false }
-        if let statement { return SQLValue.isNull(column: cursor, of: statement) }
-        return if case .null = storage[cursor] { true } else { false }
+        switch borrowed {
+        case .statement(let statement): return SQLValue.isNull(column: cursor, of: statement)
+        case .packed(let columns): return columns[cursor].isNull
+        case nil: return if case .null = storage[cursor] { true } else { false }
+        }
     }
 
     mutating func skip(_ columnCount: Int) { cursor += columnCount }
