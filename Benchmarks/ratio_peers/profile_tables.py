@@ -8,7 +8,7 @@ from stopwatch import print_timed
 
 
 def distinct_values(path: str) -> int:
-    frame = polars.read_csv(path) if path.endswith(".csv") else polars.read_parquet(path)
+    frame = polars.read_csv(path, null_values="NA") if path.endswith(".csv") else polars.read_parquet(path)
     frame.describe()
     return sum(len(column.value_counts()) for column in frame)
 

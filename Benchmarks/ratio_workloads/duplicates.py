@@ -1,4 +1,4 @@
-"""Exact duplicates among long texts."""
+"""Exact duplicates among long and short texts."""
 
 import numpy
 import polars
@@ -14,8 +14,10 @@ OPTIONS = ["--checks", "duplicates.exact", "--text", "text"]
 class Documents:
     """Of 60 texts, three have a copy, one has a copy in upper case, and one a variant that must not count."""
 
-    def __init__(self, bench: Bench):
-        originals = texts(numpy.random.default_rng(1), bench.scaled(120_000), 200).to_frame("text")
+    def __init__(self, bench: Bench, rows: int, median_words: int):
+        prose = texts(numpy.random.default_rng(1), bench.scaled(rows), median_words)
+        # Real texts have quotes and backslashes, which JSON escapes.
+        originals = prose.str.replace(" of ", ' "of" ').str.replace(" to ", " \\to ").to_frame("text")
         text = polars.col("text")
         frame = shuffled([
             originals, originals.gather_every(20), originals.gather_every(60, 1).select(text.str.to_uppercase()),
@@ -31,25 +33,26 @@ class Documents:
                 for name in ("DuckDB", "polars")}
 
 
-def as_rows(bench: Bench) -> Contest:
-    documents = Documents(bench)
+def as_rows(bench: Bench, rows: int, median_words: int) -> Contest:
+    documents = Documents(bench, rows, median_words)
 
     def attempt() -> float:
-        cpu, rows = bench.flag_rows(documents.path, *OPTIONS)
-        require_equal("misjudged rows", set(rows["position"]) ^ documents.equivalent, set())
-        require_equal("misjudged identical rows", set(rows.filter(kind="raw")["position"]) ^ documents.identical, set())
+        cpu, flagged = bench.flag_rows(documents.path, *OPTIONS)
+        identical = flagged.filter(kind="raw")
+        require_equal("misjudged rows", set(flagged["position"]) ^ documents.equivalent, set())
+        require_equal("misjudged identical rows", set(identical["position"]) ^ documents.identical, set())
         return cpu
     return Contest(attempt, documents.peers(with_hash=False))
 
 
-def as_report(bench: Bench) -> Contest:
-    documents = Documents(bench)
+def as_report(bench: Bench, rows: int, median_words: int) -> Contest:
+    documents = Documents(bench, rows, median_words)
 
     def attempt() -> float:
         report = Report(bench, documents.path, *OPTIONS)
-        for variant, rows in (("raw", documents.identical), ("normalised", documents.equivalent)):
+        for variant, planted in (("raw", documents.identical), ("normalised", documents.equivalent)):
             counts = report.entry("duplicates.exact", "splits", {"variant": variant})
-            require_equal(f"{variant} duplicates", counts["rows"], len(rows))
+            require_equal(f"{variant} duplicates", counts["rows"], len(planted))
         require_hash(documents.path, report.content["inputs"][0]["sha256"])
         return report.cpu
     return Contest(attempt, documents.peers(with_hash=True))

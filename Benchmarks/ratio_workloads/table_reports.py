@@ -18,8 +18,10 @@ def profiler(paths: list[Path], frames: list[polars.DataFrame], with_start: bool
     return {name: peer("profile_tables", *paths, count=distinct, with_start=with_start)}
 
 
-def write_long_table(bench: Bench) -> tuple[Path, polars.DataFrame]:
-    random, rows, path = numpy.random.default_rng(5), bench.scaled(1_000_000), bench.folder / "long.parquet"
+def write_long_table(bench: Bench, file_name: str = "long.parquet") -> tuple[Path, polars.DataFrame]:
+    """Like real tables, this table has a constant number, integers with gaps, and hours in a time zone."""
+    random, rows, path = numpy.random.default_rng(5), bench.scaled(1_000_000), bench.folder / file_name
+    hours = numpy.datetime64("2021-01-01", "ms") + 3_600_000 * numpy.sort(random.integers(9000, size=rows))
     signal = random.normal(size=rows)
     cells: dict[str, Any] = {
         "id": numpy.arange(rows),
@@ -27,16 +29,21 @@ def write_long_table(bench: Bench) -> tuple[Path, polars.DataFrame]:
         "tracker": signal + random.normal(0, 0.75, rows),
         "skewed": random.lognormal(0, 0.9, rows),
         "patchy": numpy.where(random.random(rows) < 0.05, numpy.nan, random.normal(size=rows)),
-        **{f"noise{spread}": random.normal(spread, spread, rows) for spread in range(2, 6)},
+        **{f"noise{spread}": random.normal(spread, spread, rows) for spread in (2, 3)},
+        "year": numpy.full(rows, 2021),
+        "delay": polars.Series(random.geometric(0.02, rows) - 20).scatter(numpy.arange(0, rows, 37), None),
+        "hour": polars.Series(hours).dt.replace_time_zone("UTC").dt.convert_time_zone("America/New_York"),
         **{f"below{limit}": random.integers(limit, size=rows) for limit in (10, 100, 1000)},
         **{f"kind{distinct}": categories(random, rows, distinct) for distinct in (2, 5, 20, 1000)},
-        "constant": categories(random, rows, 1),
         "is_rare": random.random(rows) < 0.1,
         "date": numpy.datetime64("2021-01-01", "ms") + 1000 * random.integers(10**8, size=rows),
         "label": numpy.where(signal > random.normal(size=rows), "yes", "no"),
     }
     frame = polars.DataFrame(cells, nan_to_null=True)
-    frame.write_parquet(path, compression="snappy")
+    if path.suffix == ".csv":
+        frame.write_csv(path, null_value="NA")
+    else:
+        frame.write_parquet(path, compression="snappy")
     return path, frame
 
 
@@ -49,8 +56,8 @@ def checked_report(bench: Bench, data: Path, first_split: polars.DataFrame) -> R
     return report
 
 
-def columns(bench: Bench) -> Contest:
-    path, frame = write_long_table(bench)
+def columns(bench: Bench, file_name: str) -> Contest:
+    path, frame = write_long_table(bench, file_name)
     checks = ["stats.columns", "stats.labels", "integrity.values"]
 
     def attempt() -> float:

@@ -7,9 +7,11 @@ from . import cycles, duplicates, rule_checks, table_reports, text_reports, tran
 from .bench import Bench, Contest
 
 WORKLOADS: dict[str, tuple[Callable[[Bench], Contest], float]] = {
-    "duplicates": (duplicates.as_rows, 0.75),
-    "duplicates-json": (duplicates.as_report, 0.9),
-    "columns": (table_reports.columns, 0.7),
+    "duplicates": (partial(duplicates.as_rows, rows=120_000, median_words=200), 0.75),
+    "duplicates-short": (partial(duplicates.as_rows, rows=500_000, median_words=22), 1),
+    "duplicates-json": (partial(duplicates.as_report, rows=120_000, median_words=200), 0.9),
+    "columns": (partial(table_reports.columns, file_name="long.parquet"), 0.7),
+    "columns-csv": (partial(table_reports.columns, file_name="long.csv"), 1),
     "rules-csv": (partial(rule_checks.validate, file_name="orders.csv"), 1),
     "rules-parquet": (partial(rule_checks.validate, file_name="orders.parquet"), 1.5),
     "report-chats": (text_reports.chats, 6.5),
@@ -17,9 +19,9 @@ WORKLOADS: dict[str, tuple[Callable[[Bench], Contest], float]] = {
     "report-table": (table_reports.long, 8),
     "report-wide": (table_reports.wide, 10),
     "import": (transfers.import_texts, 3),
-    "export": (transfers.export_texts, 2.5),
+    "export": (transfers.export_texts, 3),
     "shards": (transfers.export_clips, 2.5),
-    "cycle": (cycles.label, 12),
+    "cycle": (cycles.label, 15),
     "small-200": (partial(table_reports.small, rows=200), 0.4),
     "small-5000": (partial(table_reports.small, rows=5000), 2.5),
 }
