@@ -92,8 +92,8 @@ def test_texts_from_one_template_are_only_a_minor_note_without_a_gap(tmp_path):
 
 
 def three_splits(folder, column, train, validation, test):
-    splits = {"train": train, "validation": validation, "test": test}
-    frames = {name: texts(len(cells), seed).assign(**{column: cells}) for seed, (name, cells) in enumerate(splits.items())}
+    splits = [("train", train), ("validation", validation), ("test", test)]
+    frames = {name: texts(len(cells), seed).assign(**{column: cells}) for seed, (name, cells) in enumerate(splits)}
     return write_parts(folder, frames, parts=1)
 
 
