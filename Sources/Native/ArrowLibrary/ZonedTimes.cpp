@@ -1,5 +1,7 @@
 #include "ZonedTimes.h"
 
+#include <arrow/array/builder_binary.h>
+#include <arrow/memory_pool.h>
 #include <arrow/type.h>
 #include <arrow/util/formatting.h>
 #include <arrow/util/time.h>
@@ -9,8 +11,6 @@
 #include <chrono>
 #include <stdexcept>
 #include <string>
-
-#include "CellText.h"
 
 namespace quorum {
 namespace {
@@ -75,16 +75,26 @@ template <typename Duration>
 arrow::Result<std::shared_ptr<arrow::Array>> texts(const arrow::TimestampArray &array, ZoneOffsets &offsets) {
     const arrow::TimestampType local_type(static_cast<const arrow::TimestampType &>(*array.type()).unit());
     arrow::internal::StringFormatter<arrow::TimestampType> format(&local_type);
-    return build_texts(array, [&](int64_t row, std::string &cell) {
+    // The longest text is Arrow's message for a value that is out of range, with a suffix.
+    constexpr int64_t max_text_length = 64;
+    arrow::LargeStringBuilder builder(arrow::system_memory_pool());
+    ARROW_RETURN_NOT_OK(builder.Reserve(array.length()));
+    ARROW_RETURN_NOT_OK(builder.ReserveData(array.length() * max_text_length));
+    for (int64_t row = 0; row < array.length(); row++) {
+        if (array.IsNull(row)) {
+            builder.UnsafeAppendNull();
+            continue;
+        }
         const int64_t utc = array.Value(row);
         const Offset &offset = offsets.at(date::sys_seconds{std::chrono::floor<seconds>(Duration{utc})});
         int64_t local;
         // The largest and smallest timestamps, which stand for "forever" and "never", stay in UTC.
         const bool overflows = __builtin_add_overflow(utc, Duration{offset.amount}.count(), &local);
-        format(Duration{}, overflows ? utc : local, [&](std::string_view text) { cell = text; });
-        cell += overflows ? std::string_view("Z") : offset.suffix;
-        return arrow::Status::OK();
-    });
+        format(Duration{}, overflows ? utc : local, [&](std::string_view text) { builder.UnsafeAppend(text); });
+        const std::string_view suffix = overflows ? std::string_view("Z") : offset.suffix;
+        builder.UnsafeExtendCurrent(suffix);
+    }
+    return builder.Finish();
 }
 
 }  // namespace

@@ -41,10 +41,24 @@ void declare_heap_unbounded(void) { is_unbounded = true; }
 
 bool is_heap_unbounded(void) { return is_unbounded; }
 
-void request_huge_pages(const void *start, long length) {
-    const uintptr_t size = 2 << 20;
-    uintptr_t first = ((uintptr_t)start + size - 1) / size * size, end = ((uintptr_t)start + length) / size * size;
-    if (is_unbounded && first < end) madvise((void *)first, end - first, MADV_HUGEPAGE);
+/// Gives advice about the whole pages from `start` to `end`, if there are any.
+static void advise(uintptr_t start, uintptr_t end, int advice) {
+    const uintptr_t size = getpagesize(), first = (start + size - 1) / size * size;
+    if (first + size <= end) madvise((void *)first, (end - first) / size * size, advice);
+}
+
+void request_huge_pages(const void *buffer, long length) {
+    const uintptr_t min_length = 256 << 10, huge_size = 2 << 20;
+    if (!is_unbounded || length < (long)min_length) return;
+    const uintptr_t start = (uintptr_t)buffer, end = start + length;
+    const uintptr_t huge_start = (start + huge_size - 1) / huge_size * huge_size, huge_end = end / huge_size * huge_size;
+    if (huge_start >= huge_end) {
+        advise(start, end, MADV_POPULATE_WRITE);
+        return;
+    }
+    advise(huge_start, huge_end, MADV_HUGEPAGE);
+    advise(start, huge_start, MADV_POPULATE_WRITE);
+    advise(huge_end, end, MADV_POPULATE_WRITE);
 }
 
 void return_free_memory(void) { malloc_trim(0); }
