@@ -1,14 +1,10 @@
-internal import CoreAlgorithms
-
 extension Column {
-    /// Returns a copy of a text column in which `rows` are null and empty. The copy shares the column's parsed values.
-    ///
-    /// - Parameter rows: In ascending order.
+    /// Returns a copy of a text column in which `rows` are null. The copy shares the column's text and parsed values.
     package func nulling(_ rows: [Int]) -> Column {
         var isValid = validity.isEmpty && !rows.isEmpty ? Array(repeating: true, count: count) : validity
         for row in rows { isValid[row] = false }
-        let column = Column(name: name, storage: .utf8(asText().emptying(rows)), validity: isValid)
-        column.typedCache.value { typed.nulling(rows) }
+        let column = Column(name: name, storage: storage, validity: isValid)
+        if let cells = typedCache.stored { column.typedCache.value { cells.nulling(rows) } }
         return column
     }
 }
@@ -22,32 +18,5 @@ extension TypedCells {
             if !reals.isEmpty, !reals[row].isNaN { reals[row] = .nan }
         }
         return TypedCells(kinds: kinds, reals: reals, integers: integers)
-    }
-}
-
-extension UTF8Column {
-    /// Copies the runs of cells between `rows`, and leaves those rows empty.
-    fileprivate func emptying(_ rows: [Int]) -> UTF8Column {
-        guard rows.contains(where: { !range($0).isEmpty }) else { return self }
-        let source = bytes
-        var kept: [UInt8] = []
-        kept.reserveLargeCapacity(source.count)
-        var start = 0
-        for row in rows {
-            kept += source[start..<bounds[row]]
-            start = bounds[row + 1]
-        }
-        kept += source[start...]
-
-        var offsets = CellOffsets()
-        var (passedRows, removedBytes) = (0, 0)
-        offsets.append(count: count) { row in
-            if passedRows < rows.count, rows[passedRows] == row {
-                passedRows += 1
-                removedBytes += range(row).count
-            }
-            return bounds[row + 1] - removedBytes
-        }
-        return UTF8Column(bytes: kept, bounds: offsets)
     }
 }

@@ -76,6 +76,12 @@ public struct UTF8Column: Sendable {
 
     @inlinable public var count: Int { bounds.endIndex - 1 }
 
+    /// Returns whether two stored columns have the same cells. That takes no time if they share their buffers.
+    package func hasCells(of other: UTF8Column) -> Bool {
+        composition == nil && other.composition == nil && stored == other.stored && bounds.low == other.bounds.low
+            && bounds.wraps == other.bounds.wraps
+    }
+
     /// The length of all cells together.
     package var byteCount: Int { bounds[count] }
 

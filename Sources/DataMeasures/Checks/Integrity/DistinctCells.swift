@@ -5,6 +5,9 @@ internal import TableIO
 ///
 /// A value is identified by its value code, its index in the dictionary encoding and in the arrays.
 struct DistinctCells: Sendable {
+    /// The number of rows whose kind can be looked up in the time that parsing one number takes.
+    private static let rowsPerParse = 16
+
     let name: String
     let splits: [Dataset.Split]
     /// Nil if it is not a text column. The arrays are then empty.
@@ -34,7 +37,9 @@ struct DistinctCells: Sendable {
         var isGarbled = isMissing
         var lengths = [Int](repeating: 0, count: counts.count)
         let typed = columns.compactMap(\.typedCache.stored)
-        let isTyped = typed.count == columns.count
+        // With few distinct values, parsing each of them again is quicker than a pass over the rows.
+        let hasFewValues = counts.count * Self.rowsPerParse < columns.reduce(0) { $0 + $1.count }
+        let isTyped = typed.count == columns.count && !hasFewValues
         for (cells, rows) in zip(typed, codes?.codes ?? []) where isTyped && cells.count(of: .integer, .real) > 0 {
             for row in rows.indices where cells.kinds[row].isNumber { isNumber[Int(rows[row])] = true }
         }

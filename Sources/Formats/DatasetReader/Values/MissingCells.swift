@@ -41,9 +41,6 @@ struct MissingCells: Codable {
                 }
             }
         }
-        guard !missingRows.isEmpty else { return nil }
-        var validity = column.validity.isEmpty ? Array(repeating: true, count: column.count) : column.validity
-        for row in missingRows { validity[row] = false }
-        return Column(name: column.name, storage: column.storage, validity: validity)
+        return missingRows.isEmpty ? nil : column.nulling(missingRows)
     }
 }
