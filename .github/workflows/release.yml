@@ -29,7 +29,7 @@ jobs:
             --label "org.opencontainers.image.source=$QUORUM_REPOSITORY_URL" .
           docker save --output image.tar quorum
       - name: Check the wheel against PyPI's size limit, before anything is published
-        run: test "$(stat --format %s dist/quorum_data-*.whl)" -le 100000000
+        run: test "$(stat --format %s dist/quorum_data-*.whl)" -le $((100 * 1024 * 1024))
       - name: Try both
         run: |
           # Its glibc is older than Debian 12's, so this also tests the wheel's tag.

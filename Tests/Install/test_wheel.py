@@ -33,8 +33,8 @@ def native(wheel):
 
 def test_size(wheel, record_property):
     record_property("wheel size", f"{wheel.stat().st_size:,} bytes")
-    # PyPI refuses files over 100 MB by default.
-    assert wheel.stat().st_size <= 100_000_000
+    # PyPI refuses files over 100 MiB by default.
+    assert wheel.stat().st_size <= 100 * 2**20
 
 
 def test_auditwheel_confirms_the_platform(wheel):
