@@ -1,5 +1,6 @@
 import DataMeasures
 import DatasetReader
+import Foundation
 
 extension DataOptions {
     /// A description of the input for the status line.
@@ -20,7 +21,14 @@ extension DataOptions {
         ]
         let words =
             repeated.flatMap { name, values in values.flatMap { ["--" + name, $0] } } + flags.compactMap(\.self)
-        return command("clean", settings: settings, vectorColumn: vectorColumn, adding: words + ["--out", "clean"])
+        let output = ["--out", Self.unusedOutputFolder()]
+        return command("clean", settings: settings, vectorColumn: vectorColumn, adding: words + output)
+    }
+
+    /// Returns `clean`, or else the first of `clean-2`, `clean-3` and so on that does not exist.
+    private static func unusedOutputFolder() -> String {
+        let names = (1...).lazy.map { $0 == 1 ? "clean" : "clean-\($0)" }
+        return names.first { !FileManager.default.fileExists(atPath: $0) }!
     }
 
     /// A command that reads the same files in the same way, with all their subsets.

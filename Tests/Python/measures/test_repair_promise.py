@@ -18,7 +18,7 @@ from planted_faults.injectors import (
     shuffled_series,
 )
 from support.measure import measure, run
-from support.program import quorum_binary
+from support.program import REPOSITORY, quorum_binary
 from support.shapes import by_id
 from support.sound_datasets import classes, groups, pairs, series, texts
 
@@ -130,3 +130,11 @@ def test_the_printed_repair_keeps_what_the_settings_accept(tmp_path):
     command = repair(run(*arguments, "--settings", tmp_path / "quorum.yaml").stdout)
     subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
     assert len(read(tmp_path / "clean/changes.csv")) == 4
+
+
+def test_the_printed_repair_names_a_folder_that_does_not_exist(tmp_path):
+    for taken in ("clean", "clean-2"):
+        (tmp_path / taken).mkdir()
+    command = [quorum_binary(), "measure", REPOSITORY / "examples/reviews.csv"]
+    printed = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False).stdout
+    assert "--keep test --out clean-3\n" in printed

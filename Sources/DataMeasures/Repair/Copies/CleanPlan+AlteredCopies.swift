@@ -33,6 +33,7 @@ extension CleanPlan {
         }
         let warning =
             "altered copies remain across the splits, for \(Wording.count(count, "held-out row")); to drop them, add \(option: .drop) \(EditedCopies().id)"
+            + ", and --join-similar for the copies that are too few to be told from chance"
         return (count > 0 ? [warning] : []) + search.gaps.sentences()
     }
 

@@ -69,9 +69,10 @@ extension VersionService {
     private static func remedy(for gap: SampleGap) -> Message? {
         switch gap.reason {
         case .train:
-            "Those in train: \(gap.count). Groups keep their earlier splits, so freeze with another seed to place them "
-                + "again. Do not test a model that learned from an earlier version on the new splits. If the tasks "
-                + "stay in train, draw whole groups and freeze without imported splits."
+            "Those in train: \(gap.count). If the tasks have groups but the sample has single tasks, replace the "
+                + "sample with one of whole groups. Groups also keep their earlier splits, so freeze with another "
+                + "seed and without imported splits. Do not test a model that learned from an earlier version on the "
+                + "new splits."
         case .undecided: "Those that wait for a label: \(gap.count). Have people label them, and freeze again."
         case .discarded: "Those that were discarded: \(gap.count). Undo that, or draw a new sample."
         case .deleted:
