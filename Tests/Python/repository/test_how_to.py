@@ -1,11 +1,12 @@
 """Each how-to guide's commands print what it shows, and the controls that it names in bold exist."""
 
 import json
+import re
 
 import pytest
 
 from support.models import ModelServer
-from support.predict import chat_answer
+from support.predict import asked, chat_answer
 from support.program import REPOSITORY
 from support.server import PASSWORD, Server, set_up_token
 from support.tutorial import Tutorial
@@ -16,11 +17,22 @@ CONTROLS = set(json.loads((REPOSITORY / "static/locales/en.json").read_text()).v
 SLOW = {"active-learning"}
 
 
+def stand_in_answer(request) -> dict:
+    """Routes every ticket to billing. As a judge, it fails only the chats with a tool error, and so is too lenient."""
+    return chat_answer(label="billing", answer={"verdict": "fail" if "locked" in asked(request) else "pass"})
+
+
+def save_files(guide: Tutorial) -> None:
+    """Saves each code block whose first line is a comment with a file name, as the guide's reader does."""
+    for content, name in re.findall(r"```(?:python|yaml)\n(# (\w+\.(?:py|yaml))\n.*?)```", guide.text, re.DOTALL):
+        (guide.folder / name).write_text(content)
+
+
 @pytest.fixture
 def addresses(tmp_path):
     """The server and account that the guides' first page asks for, and a stand-in for Ollama."""
     data = tmp_path / "quorum-data"
-    with Server(data) as visitor, ModelServer(lambda _: chat_answer(label="billing")) as model:
+    with Server(data, ["--private-models"]) as visitor, ModelServer(stand_in_answer) as model:
         visitor.call("POST", "/api/v1/setup", {"token": set_up_token(data), "name": "lead", "password": PASSWORD})
         yield {"http://127.0.0.1:8080": visitor.base, "http://localhost:11434": model.url}
 
@@ -29,6 +41,7 @@ def addresses(tmp_path):
     "name", [pytest.param(name, marks=pytest.mark.slow) if name in SLOW else name for name in NAMES])
 def test_guide_works_as_written(name, tmp_path, addresses):
     guide = Tutorial(name, tmp_path, GUIDES, addresses)
+    save_files(guide)
     guide.run_all()
     assert guide.names <= CONTROLS
 
