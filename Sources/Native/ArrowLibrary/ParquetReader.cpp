@@ -74,7 +74,7 @@ int64_t rows_per_batch(const parquet::FileMetaData &metadata) {
         bytes += metadata.RowGroup(group)->total_byte_size();
     }
     int64_t row_bytes = std::max<int64_t>(1, bytes / std::max<int64_t>(1, metadata.num_rows()));
-    return std::clamp<int64_t>(batch_bytes / row_bytes, 16, 65536);
+    return std::clamp<int64_t>(batch_bytes / row_bytes, 16, 32768);
 }
 
 /// Rejects files that Arrow can open but not read.

@@ -11,6 +11,7 @@
 #include <chrono>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 namespace quorum {
 namespace {
@@ -80,12 +81,21 @@ arrow::Result<std::shared_ptr<arrow::Array>> texts(const arrow::TimestampArray &
     arrow::LargeStringBuilder builder(arrow::system_memory_pool());
     ARROW_RETURN_NOT_OK(builder.Reserve(array.length()));
     ARROW_RETURN_NOT_OK(builder.ReserveData(array.length() * max_text_length));
+    // Days and hours repeat, and copying the text of an equal recent row is quicker than formatting.
+    constexpr int slot_bits = 8;
+    std::vector<int64_t> recent_rows(1 << slot_bits, -1);
     for (int64_t row = 0; row < array.length(); row++) {
         if (array.IsNull(row)) {
             builder.UnsafeAppendNull();
             continue;
         }
         const int64_t utc = array.Value(row);
+        int64_t &recent = recent_rows[static_cast<uint64_t>(utc) * 0x9E37'79B9'7F4A'7C15 >> (64 - slot_bits)];
+        if (recent >= 0 && array.Value(recent) == utc) {
+            builder.UnsafeAppend(builder.GetView(recent));
+            continue;
+        }
+        recent = row;
         const Offset &offset = offsets.at(date::sys_seconds{std::chrono::floor<seconds>(Duration{utc})});
         int64_t local;
         // The largest and smallest timestamps, which stand for "forever" and "never", stay in UTC.

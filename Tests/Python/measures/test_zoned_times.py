@@ -34,6 +34,7 @@ def test_texts_equal_those_of_arrow(zone, unit, tmp_path):
     limits = [4 * 10**9 * per_second, min(3 * 10**11 * per_second, 9 * 10**18)]
     values = [second * per_second + step for second in EDGES for step in (-1, 0)]
     values += [chance.randrange(-limit, limit) for limit in limits for _ in range(100)]
+    values += chance.choices(values, k=200) + values[-1:] * 3
     times = pyarrow.array(values, pyarrow.timestamp(unit, zone))
     assert texts_as_read(times, tmp_path) == times.cast(pyarrow.string()).to_pylist()
 
