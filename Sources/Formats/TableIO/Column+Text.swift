@@ -13,7 +13,7 @@ extension Column {
         }
     }
 
-    /// All cells as text. Nulls become empty strings; check `validity` to distinguish them.
+    /// All cells as text. A null is empty or keeps its marker, such as `NA`, so check `validity`.
     package func asText() -> UTF8Column {
         if case .utf8(let column) = storage { return column }
         if case .binary(let column) = storage { return column }

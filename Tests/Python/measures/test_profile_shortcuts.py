@@ -60,3 +60,14 @@ def test_a_constant_column_is_told_from_one_that_varies_late(cells, is_constant,
     report, _ = profiles(tmp_path / "table.parquet")
     listed = values(report, "integrity.values")["columns"]
     assert any(each["column"] == "x" and each["single_value"] for each in listed) == is_constant
+
+
+@pytest.mark.parametrize("spell", [str, "{:.2f}".format], ids=["integers", "decimals"])
+def test_a_marker_and_an_empty_cell_give_the_same_column(spell, tmp_path):
+    def report(marker):
+        rows = (f"{marker if row % 7 == 0 else spell(row % 90 - 9)},{row % 13}\n" for row in range(900))
+        (tmp_path / "table.csv").write_text("delay,gate\n" + "".join(rows))
+        found = measure(tmp_path / "table.csv", "--checks", "stats.columns,duplicates.exact")
+        return found["snapshot"], [check["values"] for check in found["checks"]]
+
+    assert report("NA") == report("")

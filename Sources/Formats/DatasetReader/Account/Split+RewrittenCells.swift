@@ -9,22 +9,18 @@ extension Dataset.Split {
             let isSameKind = original.isNumeric == read.isNumeric
             return (0..<rowCount).count { !original.isNull($0) && (read.isNull($0) || !isSameKind) }
         }
-        if case .utf8(let text) = read.storage, text.hasCells(of: written) {
-            return read.validity.indices.count { read.isNull($0) && !original.isNull($0) && !text.range($0).isEmpty }
-        }
-        let numbers = read.isNumeric ? read.asNumbers() : nil
-        return UTF8Column.withCells([written, numbers == nil ? read.asText() : written]) { cells in
-            let (before, after) = (cells[0], cells[1])
-            return (0..<rowCount).count { row in
-                guard !original.isNull(row), !before[row].isEmpty else { return false }
-                guard !read.isNull(row) else { return true }
-                guard let numbers else { return !before[row].hasBytes(of: after[row]) }
-                switch NumberParser.parse(before[row]) {
-                case .integer(let value): return Double(value) != numbers[row]
-                case .real(let value): return value != numbers[row]
-                case .missing, .other: return true
-                }
+        @inline(__always) func countRewritten(where differs: (_ row: Int) -> Bool) -> Int {
+            (0..<rowCount).count {
+                !original.isNull($0) && !written.range($0).isEmpty && (read.isNull($0) || differs($0))
             }
+        }
+        if case .utf8(let text) = read.storage, text.hasCells(of: written) { return countRewritten { _ in false } }
+        if read.isNumeric, let numbers = read.asNumbers() {
+            let parsed = original.typed
+            return countRewritten { !parsed.kinds[$0].isNumber || parsed.number($0) != numbers[$0] }
+        }
+        return UTF8Column.withCells([written, read.asText()]) { cells in
+            countRewritten { !cells[0][$0].hasBytes(of: cells[1][$0]) }
         }
     }
 }

@@ -28,13 +28,15 @@ struct MissingCells: Codable {
     func marked(_ column: Column) -> Column? {
         guard case .utf8(let text) = column.storage else { return nil }
         var missingRows: [Int] = []
+        var isInitial = [Bool](repeating: false, count: 256)
+        for word in words { isInitial[Int(word[0])] = true }
         text.withCells { cells in
             for row in 0..<text.count {
                 let cell = cells[row]
                 guard cell.count <= maxLength, !column.isNull(row) else { continue }
                 if cell.isEmpty {
                     if emptyIsMissing { missingRows.append(row) }
-                } else if !cell[0].isASCIIDigit,
+                } else if isInitial[Int(cell[0])],
                     words.contains(where: { word in word.withUnsafeBytes { $0.hasBytes(of: cell) } })
                 {
                     missingRows.append(row)

@@ -70,7 +70,7 @@ extension NumberSpellings {
 
         /// - Parameter column: counts as empty unless it is text.
         init(_ column: Column?) {
-            let text = column.flatMap { $0.isUTF8 ? $0.asText() : nil } ?? UTF8Column()
+            let text = column.flatMap { $0.isUTF8 ? $0.textWithEmptyNulls() : nil } ?? UTF8Column()
             isEmpty = text.bytes.isEmpty
             (notation, points, pluses) = text.bytes.withUnsafeBufferPointer(NumberSpellings.scanBytes)
             ends = LazySummary { text.withCells { Ends(text.count, $0) } }
