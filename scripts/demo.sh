@@ -12,7 +12,7 @@ build() {
         $((SECONDS / 60)) $((SECONDS % 60)) $sample
     .build/debug/FirstReport $sample || return
     echo
-    [ -x .build/debug/quorum ] || say "compiling the rest of Quorum, which takes about ten minutes more"
+    [ -x .build/debug/quorum ] || say "compiling the rest of Quorum, which takes about eight minutes more"
     scripts/build.sh debug
 }
 
