@@ -41,17 +41,17 @@ extension Report {
         return allowsRepair && involvesTraining(finding) && !dropsAccepted ? check.repair : .leaves
     }
 
-    /// A repair would act on a doubtful reading, would lose the data that was not read, and could hide a failure about
-    /// labels without mending it.
+    /// A repair would act on a doubtful reading, would lose the data that was not read, and could hide a defect of the
+    /// labels without mending it. An observation about the labels is no reason to withhold a repair.
     private var allowsRepair: Bool {
         doubtful == nil
             && !checks.contains { check in
-                guard check.verdict == .fail else { return false }
+                guard check.countedVerdict == .fail else { return false }
                 // The checks that read labels name the label's column also when the fault is in the features or the order.
                 let failsOnLabel =
                     !check.traits.contains(.readsLabels)
                     && check.findings.contains {
-                        $0.isOpen && $0.verdict == .fail && $0.column != nil && $0.column == labelColumn
+                        $0.isOpen && $0.verdict == .fail && $0.isDefect && $0.column != nil && $0.column == labelColumn
                     }
                 return check.id == ReadingCheck.files.id || check.traits.contains(.judgesLabels) || failsOnLabel
             }

@@ -115,6 +115,18 @@ def test_no_repair_is_offered_while_a_failure_about_labels_stands(tmp_path):
     assert {problem["repair"] for problem in measure(*arguments)["problems"]} == {"leaves"}
 
 
+def test_a_shift_of_labels_that_is_only_an_observation_does_not_hide_the_repair(tmp_path):
+    data = texts(Random(1))
+    common = data.train[0]["label"]
+    test = [row for index, row in enumerate(data.test) if row["label"] == common or index % 8 == 0]
+    arguments = replace(data, test=test + data.train[:10]).write(tmp_path / "data")
+    assert by_id(measure(*arguments))["drift.labels"]["verdict"] == "fail"
+    command = repair(run(*arguments, expect=(1,)).stdout)
+    subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
+    assert (tmp_path / "clean/test.csv").read_text() == (tmp_path / "data/test.csv").read_text()
+    assert read(tmp_path / "clean/train.csv") == data.train[10:]
+
+
 def test_the_repair_promises_nothing_about_a_held_out_split(tmp_path):
     data = texts(Random(1))
     arguments = replace(data, train=data.train + data.train[:80], test=data.test + data.test[:30]).write(tmp_path)
