@@ -162,7 +162,7 @@ final class AudioDecoder {
         }
         let timestamp = frame.pointee.best_effort_timestamp
         guard timestamp != LIBAV_NO_TIMESTAMP else { return }
-        let seconds = Double(timestamp) * av_q2d(file.stream.pointee.time_base) - file.startSeconds
+        let seconds = file.seconds(at: timestamp)
         let isAfterDamage = stream.damage.end(seconds: seconds)
         let discontinuity = stream.timeline.record(
             sample: nextSample, seconds: seconds, isAfterDamage: isAfterDamage)

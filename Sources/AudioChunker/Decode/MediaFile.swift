@@ -137,9 +137,16 @@ final class MediaFile {
     }
 
     /// The start time of the container's earliest stream. Negative times are encoder priming and are clamped to 0.
-    var startSeconds: Double {
+    private var startSeconds: Double {
         let start = context.pointee.start_time
         return start == LIBAV_NO_TIMESTAMP ? 0 : max(0, Double(start) / Double(AV_TIME_BASE))
+    }
+
+    /// Returns the time of one of the stream's timestamps, in seconds after `startSeconds`.
+    func seconds(at timestamp: Int64) -> Double {
+        let seconds = Double(timestamp) * av_q2d(stream.pointee.time_base) - startSeconds
+        // The container's start is rounded to microseconds, which must not move the first sample away from 0.
+        return abs(seconds) < 1 / Double(AV_TIME_BASE) ? 0 : seconds
     }
 
     /// Whether the format allows timestamp discontinuities, as MPEG transport streams do.

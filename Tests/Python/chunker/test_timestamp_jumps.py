@@ -1,5 +1,7 @@
 """A chunk ends where the timestamps jump, so that its words keep their times."""
 
+import subprocess
+
 import numpy
 import pytest
 
@@ -45,6 +47,14 @@ def test_tiny_shifts_cut_nothing(tmp_path, delay):
     _, plain = cut(matroska(tmp_path / "plain.mkv", TALK), "--max=10", out="plain")
     _, shifted = cut(matroska(tmp_path / "shifted.mkv", TALK, delay=delay), "--max=10")
     assert bounds(shifted) == bounds(plain)
+
+
+@pytest.mark.parametrize("rate", [16000, 22050, 44100, 48000])
+def test_an_mp3_starts_at_zero_although_its_container_rounds_the_start(tmp_path, rate):
+    source = matroska(tmp_path / "a.mkv", TALK[:3 * RATE])
+    subprocess.run(["ffmpeg", "-v", "error", "-i", source, "-ar", str(rate), tmp_path / "a.mp3"], check=True)
+    _, chunks = cut(tmp_path / "a.mp3")
+    assert chunks[0]["start"] == 0
 
 
 def test_small_jumps_cut_once_they_add_up(tmp_path):
