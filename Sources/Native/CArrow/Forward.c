@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /// Found next to the executable or on the dynamic linker's search path.
 static quorum_library arrow = {"libQuorumArrow.so"};
@@ -15,6 +16,14 @@ static quorum_library arrow = {"libQuorumArrow.so"};
 /// Returns NULL on success, or an allocated error message. Thread-safe.
 static char *load(void)
 {
+#if defined(__x86_64__)
+    // Arrow is compiled for these instructions, and would end the process without a message.
+    if (!__builtin_cpu_supports("sse4.2") || !__builtin_cpu_supports("popcnt")) {
+        char *refusal = strdup("Parquet and Arrow files need a processor with SSE4.2 and POPCNT, which this one lacks");
+        if (!refusal) abort();
+        return refusal;
+    }
+#endif
     const char *problem = quorum_library_load(&arrow);
     char *message = NULL;
     if (problem && asprintf(&message, "Arrow is not installed with this program (%s)", problem) < 0) abort();
