@@ -7,16 +7,16 @@ public enum QuorumReason {
     /// - Parameter keys: The answers' keys in submission order.
     public static func answers(keys: [String], policy: QuorumPolicy) -> String {
         let topCount = Dictionary(keys.map { ($0, 1) }, uniquingKeysWith: +).values.max() ?? 0
+        let answersMatch = keys.count == 1 ? "1 answer matches" : "\(keys.count) answers match"
         switch QuorumTally.decide(keys: keys, policy: policy) {
-        case .settled(_, let support): return "\(support) of \(count(keys.count, "answer")) match."
+        case .settled(_, let support): return "\(support) of \(answersMatch)."
         case .contested:
             return
-                "\(topCount) of \(count(keys.count, "answer")) match; \(policy.agree) can no longer be reached with at "
-                + "most \(policy.max)."
+                "\(topCount) of \(answersMatch); \(policy.agree) can no longer be reached with at most \(policy.max)."
         case .open(let wanted):
             return keys.isEmpty
                 ? "Nobody has answered yet; \(policy.agree) matching answers settle the task."
-                : "\(topCount) of \(count(keys.count, "answer")) match; \(wanted) more could settle the task."
+                : "\(topCount) of \(answersMatch); \(wanted) more could settle the task."
         }
     }
 

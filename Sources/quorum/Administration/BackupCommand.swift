@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Importer
 import LabelServices
 import LabelWorker
 import QuorumCore
@@ -31,10 +32,8 @@ struct BackupCommand: AsyncParsableCommand {
         try await CommandFailure.reporting(json: json) {
             let backup = try await Backup.make(
                 of: data, at: out, environment: ProcessInfo.processInfo.environment, allowsDamage: allowDamaged)
-            print(
-                json
-                    ? try CommandOutput.json(Summary(backup))
-                    : "Backed up \(backup.files.count) files, \(backup.bytes) bytes, to \(out)")
+            let text = "Backed up \(counted(backup.files.count, "file")), \(backup.bytes) bytes, to \(out)"
+            print(json ? try CommandOutput.json(Summary(backup)) : text)
         }
     }
 }
