@@ -120,18 +120,22 @@ extension FormQuestion {
     {
         let given = answers.map { FormAnswer($0.answer) }
         let needed = form.neededQuestions(after: given.first ?? settled?.wholeLabel)
+        let unkept = needed.filter { settled?.questions.contains(form.set(of: [$0])) != true }
+        guard !form.followUps.isEmpty else {
+            // A withdrawn follow-up is still needed in a task whose first answer covers that follow-up.
+            guard let settled, unkept.contains(where: \.isVoted) else { return Rounds(open: needed, settled: nil) }
+            return Rounds(open: unkept, settled: settled.values)
+        }
         let isEarlier = form.followUps.compactMap(\.addedAt).contains { $0 > begunAt ?? $0 }
         let isUniform = given.allSatisfy { answer in needed.allSatisfy { answer.covers($0, of: form) } }
-        guard !form.followUps.isEmpty, settled != nil || isEarlier || !isUniform else {
-            return Rounds(open: needed, settled: nil)
-        }
+        guard settled != nil || isEarlier || !isUniform else { return Rounds(open: needed, settled: nil) }
         let quorum = FormQuorum(self, answers: answers, policy: policy, settled: settled)
         func rounds(in state: TaskState) -> Set<Timestamp?> {
             Set(quorum.ballots.filter { $0.decision.outcome.state == state }.map(\.settings.round))
         }
         let unsettled = rounds(in: .open).union(rounds(in: .contested))
         let asked = rounds(in: .open).isEmpty ? unsettled : rounds(in: .open)
-        let open = needed.filter { asked.contains($0.round) && settled?.questions.contains(form.set(of: [$0])) != true }
+        let open = unkept.filter { asked.contains($0.round) }
         return Rounds(
             open: open.isEmpty ? needed : open,
             settled: quorum.label.without(form.questions.filter { unsettled.contains($0.round) }))

@@ -33,7 +33,7 @@ extension ReviewStore {
     package func partialLabels(of tasks: [TaskDetail], in project: Project, for viewer: Viewer) async throws(StoreError)
         -> [TaskID: String]
     {
-        guard !project.form.followUps.isEmpty else { return [:] }
+        guard project.form.hasGrown else { return [:] }
         let labels = try await read { (db) throws(StoreError) in
             var labels: [TaskID: String] = [:]
             for detail in tasks where detail.task.state == .open || detail.task.state == .contested {

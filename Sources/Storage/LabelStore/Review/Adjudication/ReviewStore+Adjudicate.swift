@@ -79,10 +79,11 @@ extension ReviewStore.Transaction {
             throw StoreError(.invalid, "Answer \(annotation) is not one of this task's answers; choose another.")
         }
         let form = project.form
-        guard !form.followUps.isEmpty else { return answer }
+        guard form.hasGrown else { return answer }
         let policy = project.policy.allowing(task.maxAnswers, extraAgree: task.extraAgree)
-        let settled = try rounds(of: task.id, in: project, policy: policy).settled ?? FormAnswer()
-        let rest = settled.without(form.questions(in: form.set(coveredBy: answer)))
+        let settled = try rounds(of: task.id, in: project, policy: policy).settled
+        guard settled != nil || !form.followUps.isEmpty else { return answer }
+        let rest = (settled ?? FormAnswer()).without(form.questions(in: form.set(coveredBy: answer)))
         return try canonicalAnswer(
             FormAnswer(answer).joined(with: rest, in: form).json, as: .label, to: task.id, in: project)
     }
