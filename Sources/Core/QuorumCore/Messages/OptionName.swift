@@ -16,9 +16,8 @@ package enum OptionName: String, Sendable, CaseIterable {
         cut, data,
         detector
     case drop, embed, embedEndpoint, encoding, exactLabels, failOn, features, format, group, header, heard, host, id
-    case ignore, ignoreGroups, importFrom, input, keep, kind, label, language, like, limitMemory, maxLoss, maxUpload,
-        media,
-        memory
+    case ignore, ignoreGroups, importFrom, input, joinSimilar, keep, kind, label, language, like, limitMemory, maxLoss
+    case maxUpload, media, memory
     case method, missing, model, noHeader, noSplit, oidcClient, oidcIssuer, oidcTenants, oldData, on, option, out
     case port, prediction, privateModels, probabilities, project, protected, `public`, publicUrl, push, question,
         randomSample, rank
@@ -48,7 +47,7 @@ package enum OptionName: String, Sendable, CaseIterable {
         case .cleanFormat: "out_format="
         case .noHeader: "header=False"
         case .noSplit: "divide=False"
-        case .header, .exactLabels, .thorough, .ignoreGroups, .randomSample, .updateBaseline:
+        case .header, .exactLabels, .thorough, .ignoreGroups, .joinSimilar, .randomSample, .updateBaseline:
             words(joinedBy: "_") + "=True"
         case .acceptChanges, .audio, .checks, .compare, .config, .drop, .embed, .embedEndpoint, .encoding, .failOn,
             .group, .heard, .id,

@@ -32,8 +32,8 @@ extension CleanPlan {
             }
         }
         let warning =
-            "altered copies remain across the splits, for \(Wording.count(count, "held-out row")); to drop them, add \(option: .drop) \(EditedCopies().id)"
-            + ", and --join-similar for the copies that are too few to be told from chance"
+            "altered copies remain across the splits, for \(Wording.count(count, "held-out row")); to drop them, add \(option: .drop, EditedCopies().id)"
+            + ", and \(option: .joinSimilar) for the copies that are too few to be told from chance"
         return (count > 0 ? [warning] : []) + search.gaps.sentences()
     }
 
@@ -43,7 +43,7 @@ extension CleanPlan {
         let crossing = remaining.count { places[$0.row] != places[$0.twinRow] }
         let across = splits.count > 1 ? ", \(Wording.count(crossing)) of them across the splits" : ""
         let warning =
-            "altered copies remain, in \(Wording.count(remaining.count, "pair")) of rows\(across); to drop them, add \(option: .drop) \(EditedDuplicates().id)"
+            "altered copies remain, in \(Wording.count(remaining.count, "pair")) of rows\(across); to drop them, add \(option: .drop, EditedDuplicates().id)"
         return (remaining.isEmpty ? [] : [warning]) + [found.gap].compactMap(\.self).sentences()
     }
 }

@@ -20,7 +20,7 @@ extension CleanPlan {
                 }
                 guard count > 0 else { return nil }
                 let warning: Message =
-                    "kept \(Wording.count(count, "row")) of \(splits[split]) that the report also finds in \(splits[kept]), because cells differ as stored; to drop them, add \(option: .drop) \(ExactOverlap().id)"
+                    "kept \(Wording.count(count, "row")) of \(splits[split]) that the report also finds in \(splits[kept]), because cells differ as stored; to drop them, add \(option: .drop, ExactOverlap().id)"
                 return warning.text
             }
         }
@@ -39,7 +39,7 @@ extension CleanPlan {
         }
         guard count > 0 else { return nil }
         let note: Message =
-            "\(Wording.count(count)) of the dropped rows \(count == 1 ? "differs" : "differ") from a kept row in '\(identifier.column)', which was taken for an identifier; if it is data, pass \(option: .id) none"
+            "\(Wording.count(count)) of the dropped rows \(count == 1 ? "differs" : "differ") from a kept row in '\(identifier.column)', which was taken for an identifier; if it is data, pass \(option: .id, "none")"
         return note.text
     }
 }
