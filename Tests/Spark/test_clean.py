@@ -36,10 +36,19 @@ def test_splits_are_cleaned_as_on_one_machine(spark, tmp_path, keep, as_if_large
 
 @pytest.mark.parametrize("has_split_column", [False, True])
 def test_one_frame_is_divided_as_on_one_machine(spark, has_split_column, scratch):
-    table = pandas.concat([rows.assign(fold=split) for split, rows in leaky_splits().items()], ignore_index=True)
-    table = table.drop(columns=["user"] if has_split_column else ["user", "fold"])
+    table = pandas.concat([rows.assign(split=split) for split, rows in leaky_splits().items()], ignore_index=True)
+    table = table.drop(columns=["user"] if has_split_column else ["user", "split"])
     cleaned = clean(spark.createDataFrame(table), label="label", scratch=scratch)
     assert_same(cleaned, quorum_data.clean(table, label="label"))
+
+
+@pytest.mark.parametrize("folds", [(0, 1), ("train", "test")])
+def test_a_fold_column_stays_as_on_one_machine(spark, folds):
+    parts = [rows.assign(fold=fold) for fold, rows in zip(folds, leaky_splits().values(), strict=True)]
+    table = pandas.concat(parts, ignore_index=True).drop(columns="user")
+    cleaned = clean(spark.createDataFrame(table), label="label", split="fold")
+    assert all("fold" in frame.columns for frame in cleaned)
+    assert_same(cleaned, quorum_data.clean(table, label="label", split="fold"))
 
 
 @pytest.mark.filterwarnings("ignore::quorum_data.AmbiguousIndexWarning")

@@ -161,15 +161,20 @@ def clean(
     frames = {}
     for name in outputs:
         frame = _assemble(name, inputs, changes)
-        frames[name] = _without_old_splits(frame, split_role["column"], name) if split_role else frame
+        frames[name] = _without_old_splits(frame, split_role["column"], name, inputs, changes) if split_role else frame
     return CleanResult(frames, inputs, changes, None if scratch is None else exchange.folder.path)
 
 
-def _without_old_splits(frame: DataFrame, column: str, split: str) -> DataFrame:
-    """The split column would name the old split of each moved row. Folds get their new number."""
-    if not holds_folds(column) or not split.isdigit():
+def _without_old_splits(
+    frame: DataFrame, column: str, split: str, inputs: Mapping[str, Split], changes: Changes
+) -> DataFrame:
+    """The split column would name the old split of each moved row. Only folds stay, with their new number."""
+    source = next(iter(inputs.values()))
+    of_split = changes.joined(source).where(F.col("split") == split).select(*source.restored())
+    fold = of_split.select(quoted(column)).first() if holds_folds(column) else None
+    if fold is None:
         return frame.drop(quoted(column))
-    return frame.withColumn(column, F.lit(split).cast(frame.schema[column].dataType))
+    return frame.withColumn(column, F.lit(fold[0]).cast(frame.schema[column].dataType))
 
 
 def _refuse_variants(frames: Mapping[str, DataFrame]) -> None:
