@@ -1,6 +1,7 @@
 """A pytest plugin that runs a release's tests, and excuses the assertions that differences.py has marked in them."""
 
 import contextlib
+import io
 import subprocess
 import sys
 from pathlib import Path
@@ -15,6 +16,7 @@ MARKED = [int(number) for number in Path(__file__).with_name("marked.txt").read_
 # The old client has neither today's version nor its calls.
 FOR_TODAYS_CLIENT = {
     "test_the_client_installs_alone_with_the_version_of_the_program", "test_every_call_has_its_own_method",
+    "test_every_paginated_call_has_an_iterator",
 }
 WITH_STRICT_CHAT_SERVERS = {"test_chat_servers.py", "test_form_models.py", "test_model_chat.py", "test_model_runs.py"}
 # The differences of the running test by their numbers, each with whether its assertion has failed.
@@ -50,6 +52,7 @@ def pytest_collection_modifyitems(config, items):
     items[:] = [item for item in items if not is_about_the_repository(item)]
     # The layout and the words of the pages are no interface for programs.
     items[:] = [item for item in items if "chromium" not in item.fixturenames]
+    items[:] = [item for item in items if not is_for_a_later_job(item)]
     if config.getoption("--old-client"):
         items[:] = [item for item in items if item.name not in FOR_TODAYS_CLIENT]
 
@@ -58,7 +61,14 @@ def is_about_the_repository(item) -> bool:
     return (
         item.path.parent.name == "repository"
         or item.path.name in ("test_catalogues.py", "test_manual.py", "test_version.py")
-        or item.name == "test_generated_files_are_up_to_date")
+        or item.name in ("test_generated_files_are_up_to_date", "test_the_states_are_responses_that_the_api_describes"))
+
+
+def is_for_a_later_job(item) -> bool:
+    """The release's tests list the jobs in today's gallery, but have no answers for the jobs that were added since."""
+    gallery = sys.modules.get("support.gallery")
+    job = item.callspec.params.get("job") if hasattr(item, "callspec") else None
+    return gallery is not None and job in gallery.JOBS and job not in gallery.ANSWERS
 
 
 def pytest_addoption(parser):
@@ -78,6 +88,25 @@ def unknown_fields_are_ignored_by_the_old_client(request, monkeypatch):
         return conforms(value, annotation)
 
     monkeypatch.setattr(request.module, "conforms", known_fields_conform)
+
+
+@pytest.fixture(autouse=True)
+def a_planted_model_has_files(request, monkeypatch):
+    """1.2.0's test inserts only the rows of a trained model, and a backup now refuses a model without its files."""
+    if not (plant := getattr(request.module, "plant_speech_results", None)):
+        return
+
+    def plant_with_files(service, root):
+        plant(service, root)
+        [(job,)] = service.sql("SELECT job FROM training")
+        for key in (f"models/{job}/0/config.json", f"models/{job}/0/model.safetensors"):
+            if service.storage:
+                service.storage.client.put_object("quorum", f"erased/{key}", io.BytesIO(b"{}"), 2)
+            else:
+                (service.data / key).parent.mkdir(parents=True, exist_ok=True)
+                (service.data / key).write_bytes(b"{}")
+
+    monkeypatch.setattr(request.module, "plant_speech_results", plant_with_files)
 
 
 @pytest.fixture(autouse=True)
