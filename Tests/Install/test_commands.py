@@ -29,6 +29,7 @@ COMMANDS = {
     "export --project Digits --version v1 --format parquet --features whisper-80 --out a.zip --data service": "a.zip",
     "lineage --project Digits --source digits.wav --data service": "webdataset",
     "measure shards --fail-on none --all": "duplicates",
+    "clean reviews.parquet --out cleaned": "Wrote cleaned",
     "search reviews.parquet --for 'watched this film 17 times'": "film 17 times",
     "evaluate guesses.csv --test truth.csv": "accuracy 50.0 %",
     "align script.txt talk.mp3 --transcript talk.ctm --out aligned.jsonl && cat aligned.jsonl": "Press one.",
@@ -47,7 +48,8 @@ COMMANDS = {
 
 def test_every_command(system, tmp_path):
     listed = re.findall(r"^  ([a-z]+)  ", system.run("quorum --help"), re.MULTILINE)
-    assert set(listed) == {command.split()[0] for command in COMMANDS} | {"serve", "worker", "job", "predict"}
+    run_separately = {"serve", "worker", "job", "predict", "database"}
+    assert set(listed) == {command.split()[0] for command in COMMANDS} | run_separately
 
     encode_speech(system.data / "talk.mp3")
     reviews()[["text"]].drop_duplicates().to_parquet(system.data / "reviews.parquet")
@@ -92,6 +94,13 @@ def test_server_and_worker_on_postgresql(system, postgres_url, tmp_path):
         assert "queued" in system.run(f"quorum job list {options}")
         with system.service(f"quorum worker {options}"):
             run_every_job(lead, tmp_path / "shards")
+
+
+def test_a_service_moves_to_postgresql(system, postgres_url):
+    with system.server("quorum serve --data service --port 0") as server:
+        server.create_admin()
+    assert "Every table equals its original" in system.run(f"quorum database move --data service --to '{postgres_url}'")
+    assert "lead" in system.run(f"quorum user list --data service --database '{postgres_url}'")
 
 
 def test_versions_agree(system, wheel):
