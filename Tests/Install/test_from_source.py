@@ -28,7 +28,12 @@ def test_installing_from_git_gives_the_same_files(wheel, tmp_path):
     subprocess.run([tmp_path / "env/bin/pip", "install", f"git+{REPOSITORY.as_uri()}"], check=True)
 
     [site] = tmp_path.glob("env/lib/*/site-packages")
-    assert [name for name in zipfile.ZipFile(wheel).namelist() if not (site / name).exists()] == []
+
+    def installed(name):
+        _, is_script, script = name.partition(".data/scripts/")
+        return tmp_path / "env/bin" / script if is_script else site / name
+
+    assert [name for name in zipfile.ZipFile(wheel).namelist() if not installed(name).exists()] == []
     reviews().to_parquet(tmp_path / "a.parquet")
     encode_speech(tmp_path / "a.mp3")
     for arguments in ("measure a.parquet --memory 1GB --fail-on none", "chunk a.mp3 --out chunks"):
