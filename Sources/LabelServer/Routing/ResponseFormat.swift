@@ -105,7 +105,7 @@ extension Response {
         var headers = headers
         headers[.contentType] = jsonContentType
         headers[.cacheControl] = "no-store"
-        let body = ByteBuffer(bytes: try JSONEncoder.api.encode(value))
+        let body = ByteBuffer(bytes: try ResponseEncoder.encode(value))
         return Response(status: status, headers: headers, body: ResponseBody(byteBuffer: body))
     }
 }

@@ -1,7 +1,7 @@
 package import Foundation
 
 extension JSONEncoder {
-    /// The encoder for responses: compact JSON with sorted `snake_case` keys.
+    /// The API's JSON, which is compact and has sorted `snake_case` keys. `ResponseEncoder` writes it for responses.
     package static var api: JSONEncoder {
         let encoder = JSONEncoder()
         encoder.keyEncodingStrategy = .convertToSnakeCase
@@ -17,9 +17,17 @@ extension CodingKey {
 
 extension String {
     package var snakeCased: String {
-        zip(" " + self, self).map { previous, character in
-            let startsWord = character.isUppercase && !previous.isUppercase
-            return (startsWord ? "_" : "") + character.lowercased()
-        }.joined()
+        let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
+        guard utf8.contains(where: capitals.contains) else { return self }
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(2 * utf8.count)
+        var followsCapital = false
+        for byte in utf8 {
+            let isCapital = capitals.contains(byte)
+            if isCapital, !followsCapital { bytes.append(UInt8(ascii: "_")) }
+            bytes.append(isCapital ? byte - UInt8(ascii: "A") + UInt8(ascii: "a") : byte)
+            followsCapital = isCapital
+        }
+        return String(decoding: bytes, as: UTF8.self)
     }
 }
