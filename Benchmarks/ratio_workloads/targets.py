@@ -22,6 +22,6 @@ WORKLOADS: dict[str, tuple[Callable[[Bench], Contest], float]] = {
     "export": (transfers.export_texts, 4.5),
     "shards": (transfers.export_clips, 2.5),
     "cycle": (cycles.label, 15),
-    "small-200": (partial(table_reports.small, rows=200), 0.4),
+    "small-200": (partial(table_reports.small, rows=200), 0.5),
     "small-5000": (partial(table_reports.small, rows=5000), 2.5),
 }
