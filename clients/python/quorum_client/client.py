@@ -106,11 +106,11 @@ class Client:
     def set_up(self, token: str, name: str, password: str) -> "Client":
         """Creates the first admin and returns a client that is logged in as them.
 
-        >>> admin = Client(address).set_up(Path("quorum-data/setup-token").read_text().strip(), "lead", password)
+        >>> admin = Client(address).set_up(Path("quorum-data/setup-token").read_text(), "lead", password)
         >>> admin.projects()
         []
         """
-        session = self.api.create_first_admin({"token": token, "name": name, "password": password})
+        session = self.api.create_first_admin({"token": token.strip(), "name": name, "password": password})
         return self.with_token(cast(str, session["token"]))
 
     def log_in(self, name: str, password: str) -> "Client":

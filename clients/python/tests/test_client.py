@@ -19,7 +19,7 @@ def lead(tmp_path_factory):
     with Server(data) as visitor:
         client = Client(visitor.base, use_proxies=False)
         assert client.is_ready()
-        yield client.set_up((data / "setup-token").read_text().strip(), "lead", PASSWORD)
+        yield client.set_up((data / "setup-token").read_text(), "lead", PASSWORD)
 
 
 def test_from_upload_to_shards(lead, tmp_path):
