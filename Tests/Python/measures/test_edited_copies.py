@@ -313,6 +313,12 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
     assert list(pandas.read_csv(cleaned / "test.csv")["text"]) == test
 
 
+def test_the_warning_about_altered_copies_spells_its_options_for_python(tmp_path, monkeypatch):
+    monkeypatch.setenv("QUORUM_SURFACE", "python")
+    said = clean(leaking_texts(tmp_path, 2000), "--out", tmp_path / "out")
+    assert f"add drop='{LEAKS}', and join_similar=True for" in said
+
+
 def test_plain_cleaning_keeps_altered_copies_and_counts_them(tmp_path):
     data = leaking_texts(tmp_path, 2000)
     assert f"altered copies remain across the splits, for 30 held-out rows; to drop them, add --drop {LEAKS}" in clean(
