@@ -58,3 +58,15 @@ def test_tags_changes_and_lineage(history, new_page, tmp_path):
     expect(page.locator("#lineage")).to_contain_text("1 example in v2")
     expect(page.locator("#lineage")).to_contain_text("jsonl: 1 of 11 examples")
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
+
+
+def test_a_saved_tag_is_not_unsaved_input_while_the_page_reloads(history, new_page):
+    page = new_page(history.lead.base)
+    log_in(page, "lead", "/projects/1/export")
+    open_version(page, "v1", "Tags")
+    page.route("**/version-jobs", lambda route: None)
+    with page.expect_response("**/tags"):
+        page.keyboard.type("prod\n")
+    expect(page.get_by_label("Tag", exact=True)).to_have_value("")
+    page.keyboard.press("Escape")
+    expect(page.locator("dialog")).to_have_count(0)

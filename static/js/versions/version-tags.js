@@ -52,17 +52,19 @@ export class VersionTags {
       if (!(await confirmed(t("tags.move-title", { tag }), [consequence], t("tags.move")))) return;
     }
     await this.#add(tag, tagged !== undefined);
+    // The page shows the tag before the reload ends. By then, closing the dialog must not ask about unsaved input.
     this.#form.clear();
+    this.#form.draft.markSaved();
+    await this.#reload();
   }
 
-  async #add(tag, move) {
-    await this.#page.api.post(`${this.#page.path}/versions/${this.#name}/tags`, { tag, move });
-    await this.#reload();
+  #add(tag, move) {
+    return this.#page.api.post(`${this.#page.path}/versions/${this.#name}/tags`, { tag, move });
   }
 
   async #remove(tag) {
     await this.#page.api.delete(`${this.#page.path}/tags/${encodeURIComponent(tag)}`);
-    showToast(t("tags.removed", { tag, name: this.#name }), { undo: () => this.#add(tag, false) });
+    showToast(t("tags.removed", { tag, name: this.#name }), { undo: () => this.#add(tag, false).then(this.#reload) });
     await this.#reload();
     this.#input.focus();
   }
