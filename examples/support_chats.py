@@ -65,10 +65,11 @@ def make_chat(name: str, order: int, wishes: Counter[str], generator: random.Ran
     conduct = generator.choice(["no call", "error"]) if generator.random() < failure_rate else "done"
     item = f"{generator.choice(COLOURS)} {generator.choice(ITEMS)}"
     wish = generator.choice(requests).format(item=item)
-    # Equal requests come from different customers. Otherwise, they would be near duplicates, which the gate stops.
+    # Equal wishes come from different customers, and the order number stands mid-text, where it changes most shingles.
+    # Otherwise, two requests would be near duplicates, which the quality gate stops.
     customer = NAMES[(len(wish) + wishes[wish]) % len(NAMES)]
     wishes[wish] += 1
-    request = f"{wish}. This is {customer}, order {order}."
+    request = f"I am {customer}, and I write about order {order}. {wish}."
     function = {"name": tool, "arguments": json.dumps({"order": order})}
     result = {"status": "done"} if conduct == "done" else {"error": "The order is locked."}
     call: list[dict[str, Any]] = [

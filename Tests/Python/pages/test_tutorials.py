@@ -363,7 +363,7 @@ def test_judge(tmp_path, new_page, has_server):
         tutorial.picture(page, "judge-waiting", height=530)
         tutorial.press(page, "Label them")
         label_sample(page, chats)
-        tutorial.press(page, "Model")
+        tutorial.press(page, "See the result")
         expect(page.locator("h1")).to_contain_text("of the 1,000 chats pass. Very likely between")
         page.get_by_role("button").filter(has_text="too lenient").click()
         expect(page.locator(".cases")).to_be_visible()
