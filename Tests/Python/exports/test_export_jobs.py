@@ -163,6 +163,8 @@ def test_exporting_anyway_on_the_page(site, leaky, new_page):
     expect(row).to_contain_text("Stopped")
     page.locator("summary", has_text="Export anyway").press("Enter")
     expect(page.locator("#override")).to_contain_text("Copies across splits")
+    expect(page.locator("#report")).to_contain_text("have a copy in train")
+    expect(page.locator("#unreported")).to_be_empty()
     page.keyboard.press("Tab")
     with page.expect_download() as download:
         page.keyboard.type(REASON + "\n")

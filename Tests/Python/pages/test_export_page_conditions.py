@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in
-from support.export_page import download_export, export_row, start_export
+from support.export_page import choose_for_version, download_export, export_row, start_export
 from support.gate import sentence
 from support.graded_chats import Graded, agent_run, telltale_replies
 
@@ -90,6 +90,35 @@ def test_verdict_is_about_the_kept_rows(site, new_page, rows, of_kept, of_versio
     page.get_by_role("radio", name="A grader").check()
     start_export(page)
     expect(page.locator("#headline")).to_contain_text(of_version)
+
+
+def test_page_names_a_leak_that_only_the_kept_rows_have(site, new_page):
+    """Most rows share a template, which is then ignored. Only two passing rows do, and are near duplicates."""
+    template = " ".join(sentence(("template", part)) for part in range(3))
+
+    def row(number: int, verdict: str, has_template: bool) -> dict:
+        prompt = f"{template} {sentence(number)[:13]}" if has_template else sentence(number)
+        split = "test" if number % 2 else "train"
+        return {"prompt": prompt, "response": sentence((number, "reply")), "verdict": verdict, "split": split}
+
+    rows = [row(n, "pass", n < 2) for n in range(30)] + [row(n, "fail", True) for n in range(30, 110)]
+    graded = Graded(site, rows, [{"name": "prompt"}, {"name": "response"}]).freeze(keep_splits=True)
+    page = new_page(site.base)
+    log_in(page, "lead", f"{graded.path}/export?keep=verdict%3Dpass")
+    choose_for_version(page, "v1", "Export v1 again")
+    start_export(page)
+    expect(page.locator("#headline")).to_contain_text("fail a check that the whole version does not fail")
+    [job] = [each for each in graded.call("lead", "GET", f"{graded.path}/version-jobs")["jobs"] if each["gate"]]
+    failures = {failure["check"]: failure for failure in job["gate"]["failures"]}
+    expect(page.locator("#unreported")).to_contain_text("Almost the same texts are in more than one split")
+    expect(page.locator("#unreported")).to_contain_text(failures["leakage.near_overlap"]["examples"][0])
+    expect(page.locator("#card-status")).to_have_text("Stopped")
+    assert faults_of(page) == []
+
+    page.locator("summary", has_text="Export anyway").click()
+    with page.expect_download():
+        page.locator("#override input").press_sequentially("To clean it\n")
+    expect(page.locator("#unreported")).to_be_empty()
 
 
 def test_chats_are_exported_with_openais_tool_calls(site, graded, new_page):

@@ -49,7 +49,8 @@ export function showCard(page, state, { choice, rows, isCertain, outcome }) {
   const version = choice.request?.keep ? undefined : state.versions.find((each) => each.name === name);
   const fitness = outcome?.fitness ?? (version ? verdictOfVersion(jobsOf(state, version.name), version) : "unmeasured");
   const job = outcome?.phase === "done" ? outcome.job : null;
-  renderIfChanged(byId("card-status"), [name, fitness, isSpreadsheet, outcome?.phase, outcome?.remark, outcome?.part], () => {
+  const status = [name, fitness, isSpreadsheet, outcome?.phase, outcome?.remark, outcome?.part, outcome?.unreported];
+  renderIfChanged(byId("card-status"), status, () => {
     if (outcome && outcome.phase !== "done") return progress(outcome);
     const scope = outcome?.part && caption(t("export.scope", { name: name ?? "", ...outcome.part }));
     return [standing(page.project, { name, fitness, job }, isSpreadsheet), scope];
@@ -123,10 +124,10 @@ function badRows(toJudge, { by_judge: rows, bad, max_bad: bound, flatters, probl
 }
 
 /** @param {Outcome} outcome one that has not delivered any file */
-function progress({ phase, remark }) {
+function progress({ phase, remark, unreported }) {
   if (phase === "failed") return failureMessage(remark);
   if (phase !== "stopped") return element("p", {}, remark);
-  return [element("p", {}, verdict("fail", t("gate.stopped"))), caption(t("export.stopped"))];
+  return [element("p", {}, verdict("fail", t("gate.stopped"))), unreported.length === 0 && caption(t("export.stopped"))];
 }
 
 /** @type {(project: any, version: {name?: string, fitness: string, job: any}, isSpreadsheet: boolean) => unknown} */

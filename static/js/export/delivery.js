@@ -1,13 +1,14 @@
 import { byId, element, folded, renderIfChanged, saveFile } from "../dom.js";
-import { formatPercent } from "../i18n/format.js";
+import { formatList, formatPercent } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { waitingState } from "../jobs/waiting.js";
+import { noticeBox } from "../ui/notice.js";
 import { busyButton } from "../ui/row-action.js";
 import { archiveURL } from "../versions/addresses.js";
 import { reasonForm } from "../versions/export-entry.js";
 import { exportWarnings } from "../versions/export-warnings.js";
 import { describeSplits } from "../versions/split-sizes.js";
-import { gateFindings, isActive, isStopped, verdictOfExport } from "../versions/verdict.js";
+import { gateFindings, isActive, isStopped, unreportedFailures, verdictOfExport } from "../versions/verdict.js";
 import { changedTextsNotice, saveSpreadsheet } from "./spreadsheet.js";
 import { hasFiles, jobsOf, rowsWritten } from "./state.js";
 
@@ -22,6 +23,7 @@ import { hasFiles, jobsOf, rowsWritten } from "./state.js";
  * @property {Job | null} job the export's
  * @property {string} fitness the verdict of the version as it holds for the export, or `measuring`
  * @property {{rows: number, total: number}} [part] the rows that conditions have kept, and those of the whole version
+ * @property {{check: string, examples: string[]}[]} unreported the gate's failures that the version's report lacks
  * @property {string} remark what is going on, or what went wrong
  */
 
@@ -65,7 +67,9 @@ export class Delivery {
     this.#report.close();
     if (request !== null) clearRemarks();
     /** @type {Outcome} */
-    const outcome = { phase: "running", version: null, request, job: null, fitness: "measuring", remark: t("download.freezing") };
+    const outcome = {
+      phase: "running", version: null, request, job: null, fitness: "measuring", unreported: [], remark: t("download.freezing"),
+    };
     this.outcome = outcome;
     this.#showOverride();
     try {
@@ -107,6 +111,7 @@ export class Delivery {
     const total = version ? version.examples - version.erased : 0;
     outcome.part = rows !== null && rows < total ? { rows, total } : undefined;
     outcome.fitness = isMeasuring ? "measuring" : fitness;
+    outcome.unreported = unreportedFailures(jobs, job);
     if (started) await this.#follow(outcome, state, job);
   }
 
@@ -156,16 +161,28 @@ export class Delivery {
     }
   }
 
-  /** Offers to write a stopped export all the same. */
+  /** Says what stopped the export if the report does not, and offers to write the export all the same. */
   #showOverride() {
     const { outcome } = this;
     const job = outcome?.phase === "stopped" ? outcome.job : null;
+    const unreported = job && outcome ? outcome.unreported : [];
+    renderIfChanged(byId("unreported"), unreported, () => job && unreported.length > 0 && unreportedNotice(job, unreported));
     renderIfChanged(byId("override"), job?.id ?? null, () => outcome && job && folded(
       t("export.anyway"),
       gateFindings(job.gate),
       reasonForm(`reason-${job.id}`, (/** @type {string} */ reason) => this.#repeat(outcome, { reason })),
     ));
   }
+}
+
+/** @type {(job: Job, failures: Outcome["unreported"]) => HTMLElement} */
+function unreportedNotice({ gate }, failures) {
+  const ids = failures.flatMap(({ examples }) => examples);
+  return noticeBox("bad", null, [
+    gateFindings({ ...gate, failures }),
+    ids.length > 0 && element("p", {}, t("export.unreported.rows", { ids: formatList(ids) })),
+    element("p", {}, t("export.unreported.remedy")),
+  ]);
 }
 
 /** Removes what the page says about the files of the last export. */

@@ -72,11 +72,12 @@ function growth(rows, { version, is_exported: isExported, examples }) {
  * @param {Headline | null} ofReport that of the report on the page, which knows what the problem is
  * @returns {Headline | null} null if the export has ended without files or a verdict
  */
-export function deliveryHeadline({ phase, version: name, fitness, job, part }, ofReport) {
+export function deliveryHeadline({ phase, version: name, fitness, job, part, unreported }, ofReport) {
   if (name === null) return null;
   if (phase === "running") return { answer: t("export.running", { name }), sequel: t("export.running.sequel") };
   if (phase === "stopped") {
-    const found = ofReport?.look ? ofReport.sequel : "";
+    const reported = ofReport?.look ? ofReport.sequel : "";
+    const found = unreported.length > 0 ? t("export.unreported") : reported;
     return { answer: t("fitness.fail", { name }), sequel: `${found} ${t("export.nothing-downloaded")}`.trim(), look: "fail" };
   }
   if (phase !== "done") return null;

@@ -124,6 +124,20 @@ export function isStopped(job) {
   return job.state === "failed" && job.gate?.verdict === "fail" && !job.gate.reason;
 }
 
+/**
+ * The checks that stopped an export, although the version's report does not fail them. Texts are compared without the
+ * passages that many rows share, so a part of a version can have near duplicates that the whole version has not.
+ *
+ * @param {Record<string, any>[]} jobs the version's
+ * @param {Record<string, any> | undefined} job the export's
+ * @returns {{check: string, examples: string[]}[]} empty until the version has a report
+ */
+export function unreportedFailures(jobs, job) {
+  const verdicts = reportJobOf(jobs)?.checks;
+  if (!job || !isStopped(job) || !verdicts) return [];
+  return job.gate.failures.filter(({ check }) => verdicts[check] !== "fail");
+}
+
 /** How a job stands that has no verdict. */
 export function jobState(job) {
   const text = job.state === "queued" ? waitingState(job) : t(`job-state.${job.state}`);
