@@ -40,10 +40,12 @@ extension ExportRun {
                 }
                 guard checkForWhisper(example, in: &survey) else { continue }
                 speakers.add(example)
-                for caveat in implementation.caveats(for: example) { survey.count(caveat) }
-                survey.count(example.task.caveat)
-                survey.count(example.tagRemoval?.caveat)
-                survey.count(implementation.caveat(forTimesOf: example, options: options))
+                for case let caveat? in implementation.caveats(for: example) + [
+                    example.task.caveat, example.tagRemoval?.caveat,
+                    implementation.caveat(forTimesOf: example, options: options),
+                ] {
+                    survey.caveats[caveat, default: 0] += 1
+                }
                 var size: Int64 = 0
                 if readsRecordings, let span = example.audio {
                     size = try await media.size(of: span.mediaKey, chunk: example.chunkDescription)
@@ -81,7 +83,7 @@ extension ExportRun {
             }
             survey.tooLong += 1
         }
-        for caveat in findings.caveats { survey.count(caveat) }
+        for caveat in findings.caveats { survey.caveats[caveat, default: 0] += 1 }
         return true
     }
 
@@ -92,7 +94,7 @@ extension ExportRun {
         if view.subject.chats == nil {
             survey.notices[caveat, default: 0] += 1
         } else {
-            survey.count(caveat)
+            survey.caveats[caveat, default: 0] += 1
         }
     }
 

@@ -101,14 +101,9 @@ struct ExportSurvey: Sendable {
             hasModelLabels: deciders[.model] != nil)
     }
 
-    /// Counts one more example with this caveat, if there is a caveat.
-    mutating func count(_ caveat: Message?) {
-        if let caveat { caveats[caveat, default: 0] += 1 }
-    }
-
     /// - Parameter mediaSize: The size of the recording and its features in bytes.
     mutating func add(_ example: Example, mediaSize: Int64) {
-        example.forEachTask { part in
+        for part in example.tasks {
             splitsByOrdinal[part.ordinal] = part.split
             turnMembers.formUnion(part.task.turnMembers)
             if part.chunk.source != latestSource { add(part.source) }

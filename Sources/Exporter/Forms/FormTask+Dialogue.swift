@@ -26,7 +26,6 @@ extension FormTask {
     /// The members that its turns have besides `role` and `content`.
     var turnMembers: Set<String> {
         guard view.subject.chats == nil else { return Set(gradedChat.flatMap(\.others.keys)) }
-        guard !view.chatFields.isEmpty else { return [] }
         let items = view.chatFields.flatMap { fields.elements(of: $0.name) }
         return Set(items.flatMap { $0.elements ?? [$0] }.flatMap { ChatMessage(turn: $0).others.keys })
     }

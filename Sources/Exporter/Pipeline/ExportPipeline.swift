@@ -48,7 +48,7 @@ final class ExportPipeline {
         let (shard, row) = (Int(slot.shard), Int(slot.row))
         let votes = page.votes(on: example)
         try lineage.write(example, shard: shards.paths[shard], row: row, from: page)
-        example.forEachTask { measures.add($0, votes: page.votes(on: $0)) }
+        for task in example.tasks { measures.add(task, votes: page.votes(on: task)) }
         guard shards.finished[shard] == nil else { return }
         let item = PendingRecord(record: ExportRecord(example: example, row: row, votes: votes), slot: slot)
         if slot.mediaSize == 0, queue.isEmpty { try write(item) } else { queue.add(item) }

@@ -47,11 +47,8 @@ final class Example: Sendable {
 
     var source: Source { sharedSource.value }
 
-    /// Calls `body` with each example that the row is made of.
-    func forEachTask(_ body: (Example) -> Void) {
-        body(self)
-        if let rejected { body(rejected) }
-    }
+    /// The examples that the row is made of.
+    var tasks: [Example] { rejected.map { [self, $0] } ?? [self] }
 
     /// Who decided the row. A pair is a model's if either of its labels is.
     var labelSource: LabelSource { rejected?.labelSource == .model ? .model : LabelSource(label) }

@@ -24,8 +24,7 @@ public struct Chunk: Sendable, Hashable {
     }
 }
 
-/// The cases are indirect, because a chunk is copied often, and a span has many strings to retain.
-public indirect enum ChunkContent: Sendable, Hashable {
+public enum ChunkContent: Sendable, Hashable {
     case audio(AudioSpan)
     case text(TextSpan)
 

@@ -18,15 +18,6 @@ extension SQLValue {
         return self
     }
 
-    func lend(to body: (BorrowedSQLValue) -> Void) {
-        switch self {
-        case .null: body(.null)
-        case .integer(let value): body(.integer(value))
-        case .real(let value): body(.real(value))
-        case .text(var text): text.withUTF8 { body(.text(UnsafeRawBufferPointer($0))) }
-        }
-    }
-
     /// The value as text, or nil for NULL.
     var stringValue: String? {
         switch self {
@@ -34,24 +25,6 @@ extension SQLValue {
         case .integer(let value): String(value)
         case .real(let value): String(value)
         case .text(let value): value
-        }
-    }
-}
-
-/// A value of a row whose text is not copied. The text's bytes are valid only as long as the row is.
-enum BorrowedSQLValue {
-    case null
-    case integer(Int64)
-    case real(Double)
-    case text(UnsafeRawBufferPointer)
-
-    @inline(__always)
-    var copied: SQLValue {
-        switch self {
-        case .null: .null
-        case .integer(let value): .integer(value)
-        case .real(let value): .real(value)
-        case .text(let utf8): .text(String(decoding: utf8, as: UTF8.self))
         }
     }
 }

@@ -48,7 +48,7 @@ struct SQLiteConnection: Connection {
         var values: [SQLValue] = []
         while try step(statement) {
             if values.isEmpty { values.reserveCapacity(Int(width)) }
-            for column in 0..<width { values.append(BorrowedSQLValue(column: Int(column), of: statement).copied) }
+            for column in 0..<width { values.append(SQLValue(column: Int(column), of: statement)) }
         }
         return Row.rows(of: values, width: Int(width))
     }
@@ -148,13 +148,12 @@ struct SQLiteConnection: Connection {
     }
 }
 
-extension BorrowedSQLValue {
+extension SQLValue {
     static func isNull(column: Int, of statement: OpaquePointer) -> Bool {
         sqlite3_column_type(statement, Int32(column)) == SQLITE_NULL
     }
 
     /// A column's value is "unprotected", which does not matter because only one thread uses a connection at a time.
-    @inline(__always)
     init(column: Int, of statement: OpaquePointer) {
         let value = sqlite3_column_value(statement, Int32(column))
         switch sqlite3_value_type(value) {
@@ -164,12 +163,10 @@ extension BorrowedSQLValue {
         default:
             // `sqlite3_value_text` would copy the bytes to end them with a NUL.
             let bytes = UnsafeRawBufferPointer(start: sqlite3_value_blob(value), count: Int(sqlite3_value_bytes(value)))
-            self = .text(bytes)
+            self = .text(String(decoding: bytes, as: UTF8.self))
         }
     }
-}
 
-extension SQLValue {
     /// - Returns: SQLite's result code.
     fileprivate func bind(to statement: OpaquePointer, at position: Int32) -> Int32 {
         switch self {

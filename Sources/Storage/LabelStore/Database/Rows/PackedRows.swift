@@ -42,12 +42,16 @@ struct PackedValue {
 
     var isNull: Bool { tag == .null }
 
-    var value: BorrowedSQLValue {
+    var value: SQLValue {
         switch tag {
         case .null: .null
         case .integer: .integer(word)
         case .real: .real(Double(bitPattern: UInt64(bitPattern: word)))
-        case .text: .text(UnsafeRawBufferPointer(start: start + Self.headerLength, count: Int(word)))
+        case .text:
+            .text(
+                String(
+                    decoding: UnsafeRawBufferPointer(start: start + Self.headerLength, count: Int(word)), as: UTF8.self)
+            )
         }
     }
 
@@ -67,7 +71,9 @@ extension Connection {
     /// Like `all`, but returns the rows as bytes.
     func fetchPacked(_ sql: String, _ arguments: any SQLConvertible...) throws(StoreError) -> PackedRows {
         var packer = Packer()
-        try forEachRow(sql, arguments) { row in row.lendValues { packer.append($0) } }
+        try forEachRow(sql, arguments) { row in
+            for value in row.values { packer.append(value) }
+        }
         return PackedRows(bytes: packer.bytes)
     }
 }
@@ -81,14 +87,16 @@ private struct Packer: ~Copyable {
 
     var bytes: [UInt8] { Array(UnsafeRawBufferPointer(rebasing: buffer[..<count])) }
 
-    mutating func append(_ value: BorrowedSQLValue) {
+    mutating func append(_ value: consuming SQLValue) {
         switch value {
         case .null: reserve(1).storeBytes(of: .null, as: PackedValue.Tag.self)
         case .integer(let number): append(.integer, number)
         case .real(let number): append(.real, Int64(bitPattern: number.bitPattern))
-        case .text(let utf8):
-            append(.text, Int64(utf8.count))
-            if let start = utf8.baseAddress { reserve(utf8.count).copyMemory(from: start, byteCount: utf8.count) }
+        case .text(var text):
+            text.withUTF8 { utf8 in
+                append(.text, Int64(utf8.count))
+                if let start = utf8.baseAddress { reserve(utf8.count).copyMemory(from: start, byteCount: utf8.count) }
+            }
         }
     }
 

@@ -44,22 +44,11 @@ struct Row: Sendable {
     /// All columns, read or not.
     var values: some Collection<SQLValue> { indices.lazy.map(value) }
 
-    /// Calls `body` with each column, read or not, without copying any text.
-    func lendValues(to body: (BorrowedSQLValue) -> Void) {
-        for index in indices {
-            switch borrowed {
-            case .statement(let statement): body(BorrowedSQLValue(column: index, of: statement))
-            case .packed(let columns): body(columns[index].value)
-            case nil: storage[index].lend(to: body)
-            }
-        }
-    }
-
     @inline(__always)
     private func value(at index: Int) -> SQLValue {
         switch borrowed {
-        case .statement(let statement): BorrowedSQLValue(column: index, of: statement).copied
-        case .packed(let columns): columns[index].value.copied
+        case .statement(let statement): SQLValue(column: index, of: statement)
+        case .packed(let columns): columns[index].value
         case nil: storage[index]
         }
     }
@@ -87,7 +76,7 @@ extension Row {
     var isNextNull: Bool {
         guard cursor < indices.upperBound else { return false }
         switch borrowed {
-        case .statement(let statement): return BorrowedSQLValue.isNull(column: cursor, of: statement)
+        case .statement(let statement): return SQLValue.isNull(column: cursor, of: statement)
         case .packed(let columns): return columns[cursor].isNull
         case nil: return if case .null = storage[cursor] { true } else { false }
         }
