@@ -80,8 +80,8 @@ extension Report {
 
     private static func remedy(forCopiesIn splits: [String]) -> Message {
         guard splits.count > 1 else { return "Keep one row of each group, unless their differences matter." }
-        return "A model would look better on \(splits[0]) than it is. Remove these rows from it, or keep copies in one "
-            + "split."
+        return "A model would look better on \(splits[0]) than it is. Remove either these rows or their copies, or "
+            + "move both to one split."
     }
 
     private func repair(of group: FindingGroup, _ copies: Copies) -> Problem.Repair {
