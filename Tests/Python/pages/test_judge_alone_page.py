@@ -120,6 +120,7 @@ def test_labeling_screen_counts_down_the_sample_but_not_for_annotators(site, new
     page = project.open(new_page, "/model")
     page.get_by_role("link", name="Label them").click()
     expect(page.locator("#tasks-left")).to_have_text("1 task of the sample left")
+    expect(page.locator("#answer-form[data-task]")).to_be_visible()
     address = page.url
     with page.expect_response("**/annotation"):
         for _ in range(len(project.answer(last)["call"]) + 1):
