@@ -75,8 +75,11 @@ def test_the_list_shows_no_answer_and_counts_none_as_seen(site, new_page):
     page, responses = new_page(site.base, viewport=WIDE), []
     log_in(page, "lead", f"/projects/{project.id}/sources")
     go_to(page, "Review")
+    inbox = page.url
+    # A late response to this page could not be read once the page is gone.
+    page.goto("about:blank")
     page.on("requestfinished", lambda request: responses.append(request.response()))
-    page.reload()
+    page.goto(inbox)
     rows = page.locator("#inbox a")
     expect(rows).to_contain_text([
         "FlaggedA question for the lead", "DisputedContested", "Harbour2 similar tasks", "The next of 2 spot checks"])
