@@ -60,6 +60,13 @@ def test_a_case_on_postgresql_is_in_the_core_only_by_name(repository):
     assert "test_chunker_2.py::test_one[b-postgres]" in passed(run(repository, "rest"))
 
 
+def test_a_star_stands_for_the_rest_of_a_name_and_must_match_a_test(repository):
+    (repository / "Tests/core.txt").write_text(f"{FILES[1]}\n    test_one[*\n")
+    assert [name.partition("::")[2] for name in passed(run(repository, "core"))] == ["test_one[a]", "test_one[b]"]
+    (repository / "Tests/core.txt").write_text(f"{FILES[1]}\n    test_one[c*\n")
+    assert "lists what is missing or slow" in run(repository, "core").stderr
+
+
 def test_the_swift_variants_exist():
     listed = (REPOSITORY / "Tests/swift-variants.txt").read_text()
     for target, suite, name in re.findall(r"^(\w+)\.(\w+)/(\w+)$", listed, re.MULTILINE):

@@ -48,7 +48,12 @@ def is_in_core(item) -> bool:
         return False
     if "postgres" in item.name.partition("[")[2]:
         return item.name in names
-    return not names or item.name in names or item.originalname in names
+    return not names or any(is_named(item, name) for name in names)
+
+
+def is_named(item, name: str) -> bool:
+    """Whether a line of Tests/core.txt names the test's function, its case, or its start followed by `*`."""
+    return item.name.startswith(name[:-1]) if name.endswith("*") else name in (item.name, item.originalname)
 
 
 def pytest_ignore_collect(collection_path):
@@ -76,8 +81,9 @@ def pytest_collection_modifyitems(config, items):
 
 def _refuse_unknown_entries(items) -> None:
     """A renamed test must not leave the core in silence."""
-    known = {(file_of(item.path), name) for item in items for name in (item.name, item.originalname)}
-    collected = {file for file, _ in known}
+    files = [(file_of(item.path), item) for item in items]
+    known = {(file, name) for file, item in files for name in CORE.get(file, []) if is_named(item, name)}
+    collected = {file for file, _ in files}
     unknown = [file for file in CORE if not (ROOT / file).exists()]
     listed = {(file, name) for file in CORE.keys() & collected for name in CORE[file]}
     unknown += map("::".join, listed - known)
