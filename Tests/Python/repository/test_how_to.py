@@ -46,6 +46,17 @@ def test_guide_works_as_written(name, tmp_path, addresses):
     assert guide.names <= CONTROLS
 
 
+def test_recorded_verdicts_take_the_place_of_the_judge(tmp_path, addresses):
+    """The recorded judge passes other chats than the stand-in, so its own pass rate differs."""
+    changes = {"my-model": "recorded", "Judge alone: 86%": "Judge alone: 81%"}
+    guide = Tutorial("judge-api", tmp_path, GUIDES, addresses | changes)
+    save_files(guide)
+    [import_verdicts] = re.findall(r"```sh\n(quorum import .*)\n", guide.text)
+    grading = [command for command, _ in guide.commands].index("python grade.py")
+    guide.commands[grading] = (import_verdicts, "verdicts.csv: 1000 predictions added …")
+    guide.run_all()
+
+
 @pytest.mark.slow
 def test_whisper_is_tuned_on_the_export_of_the_asr_guide(tmp_path, addresses):
     Tutorial("asr", tmp_path, GUIDES, addresses).run_all()
