@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
@@ -100,9 +101,22 @@ def test_string_arguments_give_calls_and_their_results_ids(site, tmp_path):
     assert "call_1" not in json.dumps(project.rows("chat", tmp_path / "plain", *options))
 
 
-def test_langchain_messages_in_a_comparison_stay_texts(site, tmp_path):
+LANGCHAIN_FORMS = {
+    "model_dump": lambda kind, name, fields: fields | {"type": kind},
+    "messages_to_dict": lambda kind, name, fields: {"type": kind, "data": fields | {"type": kind}},
+    "dumpd": lambda kind, name, fields: {
+        "lc": 1, "type": "constructor", "id": ["langchain", "schema", "messages", name], "kwargs": fields},
+}
+
+
+@pytest.mark.parametrize("form", LANGCHAIN_FORMS)
+def test_langchain_messages_in_a_comparison_are_exported_as_chats(site, tmp_path, form):
     def messages(reply: str) -> str:
-        return json.dumps([{"type": "human", "content": "Sky?"}, {"type": "ai", "content": reply}])
+        turns = [
+            ("system", "SystemMessage", "Be brief."), ("human", "HumanMessage", "Sky?"), ("ai", "AIMessage", reply)]
+        return json.dumps([
+            LANGCHAIN_FORMS[form](kind, name, {"content": text, "additional_kwargs": {}, "name": None})
+            for kind, name, text in turns])
 
     project = Team(site, ["ann"], 0, kind="pairwise", labels=[])
     row = {"text": "Sky?", "a": messages("Blue"), "b": messages("Red")}
@@ -113,4 +127,6 @@ def test_langchain_messages_in_a_comparison_stay_texts(site, tmp_path):
         "preference", tmp_path / "out", "--fail-on", "none", *site.options)
     assert done.returncode == 0, done.stderr
     [pair] = rows_of(tmp_path / "out")
-    assert {pair["chosen"], pair["rejected"]} == {row["a"], row["b"]}
+    assert pair["prompt"] == [{"role": "system", "content": "Be brief."}, {"role": "user", "content": "Sky?"}]
+    assert sorted([pair["chosen"], pair["rejected"]], key=str) == [
+        [{"role": "assistant", "content": reply}] for reply in ("Blue", "Red")]

@@ -32,12 +32,8 @@ struct ChatMessage: Equatable {
     }
 
     /// The roles and texts of a conversation that was imported as a text; nil if the text is no JSON array of messages.
-    ///
-    /// LangChain's messages stay a text, because released exports of comparisons have them so.
     static func parse(_ text: String) -> [ChatMessage]? {
-        guard let turns = turns(in: text), turns.allSatisfy(\.hasContent), !hasLangChainMessage(text) else {
-            return nil
-        }
+        guard let turns = turns(in: text), turns.allSatisfy(\.hasContent) else { return nil }
         return turns.map { turn in
             let texts = turn.parts.flatMap { if case .text(let text) = $0 { text } else { [UInt8]() } }
             return ChatMessage(role: turn.role, content: String(decoding: texts, as: UTF8.self))
@@ -47,14 +43,6 @@ struct ChatMessage: Equatable {
     /// The same with tool calls and all else that a form's chat would keep.
     static func wholeTurns(in text: String) -> [ChatMessage]? {
         turns(in: text)?.flatMap(\.separatingResults).map { ChatMessage(turn: $0.stored) }
-    }
-
-    /// LangChain writes a message's speaker as its `type`, and no role.
-    private static func hasLangChainMessage(_ text: String) -> Bool {
-        (JSONTree(text)?.elements ?? []).contains { message in
-            ["human", "ai", "system", "tool"].contains(message["type"]?.text ?? "")
-                && ["role", "from", "speaker", "author"].allSatisfy { message[$0] ?? .null == .null }
-        }
     }
 
     private static func turns(in text: String) -> [ChatTurn]? {

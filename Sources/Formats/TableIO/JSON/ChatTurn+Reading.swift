@@ -1,7 +1,8 @@
 internal import QuorumCore
 
 /// Reads the messages of OpenAI and Anthropic (`role`, `content`), ShareGPT (`from`, `value`), Gemini and OpenTelemetry
-/// (`role`, `parts`) and dialogue corpora (`speaker`, `utterance`), with their attachments, tool calls and reasoning.
+/// (`role`, `parts`), LangChain (`type`, `content`) and dialogue corpora (`speaker`, `utterance`), with their
+/// attachments, tool calls and reasoning.
 extension ChatTurn {
     private static let roleKeys = ["role", "from", "speaker", "author"]
     private static let contentKeys = ["content", "value", "text", "parts", "output", "utterance", "message", "refusal"]
@@ -18,16 +19,16 @@ extension ChatTurn {
 
     /// - Throws: If the message has no role, or has its text under a key that is not known. It is never read as empty.
     package init(_ value: NestedCell) throws {
-        let message = Members(value)
+        var message = Members(value)
         let type = try message.string(["type"])
-        // OpenAI's Responses API lists calls and their results as items without a role. LangChain's type is the role.
+        let langChain = try type.flatMap { try LangChainMessage(message, type: $0) }
+        if let langChain { message = langChain.fields }
+        // OpenAI's Responses API lists calls and their results as items without a role.
         let implied: String? =
             switch type {
             case "function_call", "reasoning": "assistant"
             case "function_call_output": "tool"
-            case "human", "ai", "system", "tool":
-                message[["content"]] == nil ? nil : type == "ai" ? "assistant" : type
-            default: nil
+            default: langChain?.role
             }
         let speaker = message[Self.roleKeys].flatMap { $0.isObject ? Members($0) : nil }
         guard let role = try speaker?.string(["role", "name"]) ?? message.string(Self.roleKeys) ?? implied else {
@@ -160,6 +161,39 @@ extension ChatMessages {
             cursor.isAtEnd
         else { return nil }
         self.init(turns)
+    }
+}
+
+/// A message of LangChain, whose type or class stands for its role.
+///
+/// `model_dump` writes the fields beside the `type`, and `messages_to_dict` puts them under `data`. `dumpd` puts them
+/// under `kwargs`, and names the class at the end of `id`.
+private struct LangChainMessage {
+    private static let roles = [
+        "human": "human", "ai": "assistant", "system": "system", "tool": "tool", "function": "function",
+    ]
+
+    let fields: Members
+    /// Nil for LangChain's `ChatMessage`, whose fields have the role.
+    let role: String?
+
+    /// Returns nil for any other object.
+    init?(_ message: Members, type: String) throws {
+        var name = type
+        if type == "constructor", let arguments = message[["kwargs"]], let last = message[["id"]]?.children.last {
+            name = String(decoding: try last.cell(), as: UTF8.self)
+            fields = Members(arguments)
+        } else if message[["content"]] == nil, let data = message[["data"]] {
+            fields = Members(data)
+        } else {
+            fields = message
+        }
+        // A class such as `AIMessage` or `AIMessageChunk` has the type `ai`.
+        if let suffix = ["Message", "MessageChunk"].first(where: { name.hasSuffix($0) }) {
+            name = name.dropLast(suffix.count).lowercased()
+        }
+        role = Self.roles[name]
+        guard role != nil || name == "chat", fields[["content"]] != nil else { return nil }
     }
 }
 
