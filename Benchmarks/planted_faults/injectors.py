@@ -32,7 +32,7 @@ class Fault:
     def caught_by(self, before: dict[str, dict[str, Any]], after: dict[str, dict[str, Any]]) -> list[str]:
         """The fitting checks whose verdict got worse, or that report a new kind of fault or a new column."""
         def findings(check: dict[str, Any]) -> set[str]:
-            return {f"{each['kind']} {each['columns']}" for each in check["values"].get("findings", [])}
+            return {f"{each['kind']} {each['column']}" for each in check["findings"] if each["verdict"] != "pass"}
 
         return [
             name for name in self.checks

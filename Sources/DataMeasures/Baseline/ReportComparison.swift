@@ -81,8 +81,10 @@ public struct ReportComparison: Equatable, Sendable {
         var figures: [Figure] = []
         for check in report.checks {
             var before: [String: Double] = [:]
-            Self.flatten(earlier[check: check.id]?.values ?? .null, "") { before[$0] = $1 }
-            Self.flatten(check.values, "") { path, after in
+            if let known = earlier[check: check.id] {
+                Self.flatten(known.values, findings: known.findings?.map(\.finding) ?? []) { before[$0] = $1 }
+            }
+            Self.flatten(check.values, findings: check.findings) { path, after in
                 guard let old = before[path], !Self.areEqual(old, after) else { return }
                 figures.append(Figure(check: check.id, path: path, before: old, after: after))
             }
@@ -113,6 +115,12 @@ public struct ReportComparison: Equatable, Sendable {
 
     private static func areEqual(_ a: Double, _ b: Double) -> Bool {
         abs(a - b) <= relativeTolerance * max(abs(a), abs(b))
+    }
+
+    /// Calls `body` with the key path and value of every number in the values of a check and of its findings.
+    private static func flatten(_ values: ReportValue, findings: [Finding], _ body: (String, Double) -> Void) {
+        flatten(values, "", body)
+        for finding in findings { flatten(.object(finding.values), finding.key(in: "findings"), body) }
     }
 
     /// Calls `body` with the key path and value of every number. A list element is named by its strings, sorted by key

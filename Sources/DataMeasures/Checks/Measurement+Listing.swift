@@ -1,12 +1,10 @@
 internal import QuorumCore
 
 extension Measurement {
-    /// The measurement of a check that looks for several different faults, and lists them in its values.
-    ///
-    /// Each alarm becomes an entry of `values.findings`, with its `kind`, `columns`, `verdict` and own values. An own
-    /// value replaces the member of the same name.
+    /// The measurement of a check that looks for several different faults. Each finding has its own values.
     ///
     /// - Parameter addsUp: Whether findings with one identity are parts of one fault, such as stretches of a split.
+    ///   The values of the whole finding then list the values of its `parts`.
     init(
         listing findings: [Finding], overview: String, exampleLimit: Int, addsUp: Bool = false,
         rows: (() -> [FlaggedRow])? = nil
@@ -16,7 +14,7 @@ extension Measurement {
         let all = Figure.table(title: "All findings", columns: ["Finding"], rows: alarms.map { [[$0].summary] })
         self.init(
             findings: addsUp ? Self.addingUp(findings) : findings, overview: overview,
-            values: ["findings": .list(alarms.map(\.entry))], examples: Array(examples.prefix(exampleLimit)),
+            values: .object([]), examples: Array(examples.prefix(exampleLimit)),
             figures: alarms.count > [Finding].maxNamed ? [all] : [], rows: rows)
     }
 
@@ -30,20 +28,11 @@ extension Measurement {
             let omitted = same.count - [Finding].maxNamed
             let more: [Message] = omitted > 0 ? [Message("\(count: omitted) more finding\(plural: omitted)")] : []
             finding.statement = (same.prefix([Finding].maxNamed).map(\.statement) + more).joined(by: "; ")
+            let partValues: [ReportValue] = same.filter { !$0.values.isEmpty }.map { .object($0.values) }
+            finding.values = partValues.isEmpty ? [] : .init(["parts": .list(partValues)])
             findings.append(finding)
         }
         return findings
-    }
-}
-
-extension Finding {
-    fileprivate var entry: ReportValue {
-        let own = ReportValue.object(values)
-        let columns = ReportValue.list(column.map { [.text($0)] } ?? [])
-        let first = ReportValue.Member(name: "kind", value: own["kind"] ?? ReportValue(kind))
-        return ReportValue(
-            [first] + values.filter { $0.name != "kind" && $0.name != "columns" },
-            adding: ["columns": own["columns"] ?? columns, "verdict": .text(verdict.rawValue)])
     }
 }
 

@@ -20,12 +20,12 @@ extension Finding {
                 "accept": ReportValue(isOpen ? Acceptance.line(for: self, of: check) : nil),
                 "tier": .text((tier ?? .defect).rawValue), "promoted": .bool(isPromoted),
                 "statement": .text(statement.text),
-                "subjects": .list(subjects.map { .text($0) }),
+                "subjects": .list(subjects.map { .text($0) }), "values": .object(values),
             ])
     }
 
-    /// Reads what `recorded` wrote. A baseline quotes no data, so it has no statements.
-    init?(recorded value: ReportValue) {
+    /// Reads a finding of a baseline or a report, without its statement.
+    init?(recorded value: ReportValue, check: String) {
         guard let verdict = value["verdict"]?.stringValue.flatMap(Verdict.init), let size = value["size"]?.doubleValue,
             let unit = value["unit"]?.stringValue
         else { return nil }
@@ -33,5 +33,8 @@ extension Finding {
             verdict: verdict, column: value["column"]?.stringValue,
             splits: value["splits"]?.arrayValue?.compactMap(\.stringValue) ?? [], kind: value["kind"]?.stringValue,
             size: Size(size, unit: unit, total: value["of_rows"]?.intValue), statement: "")
+        if case .object(let members)? = value["values"] { values = members }
+        // Files from before 2.0.0 give the number of values with spelling variants as a number of rows.
+        if check == Findings.spellingCheck, kind == "variant" { self.size = Size(size, unit: Size.valuesUnit) }
     }
 }

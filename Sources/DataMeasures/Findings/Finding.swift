@@ -9,6 +9,7 @@ struct Finding: Codable, Equatable, Sendable {
     /// A larger size is always worse.
     struct Size: Codable, Equatable, Sendable {
         static let rowsUnit = "rows"
+        static let valuesUnit = "values"
         /// For a fault that has no degrees.
         static let whole = Size(1, unit: "fault")
 
@@ -65,7 +66,7 @@ struct Finding: Codable, Equatable, Sendable {
     var isPromoted = false
     /// The rows that show the subject. Without any, a problem quotes the examples of the check.
     var examples: [ReportValue] = []
-    /// The finding's figures in the `findings` of its check's values; see `Measurement.init(listing:)`.
+    /// The finding's own figures for the JSON report. A baseline does not keep them.
     var values: [ReportValue.Member] = []
     /// Whether only an acceptance that names the kind applies, because the fault is unlike the check's others.
     var requiresKind = false

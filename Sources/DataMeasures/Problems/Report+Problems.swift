@@ -105,8 +105,7 @@ extension Report {
     }
 
     private func extent(_ finding: Finding) -> Problem.Extent? {
-        // Spelling variants are counted by their values.
-        guard finding.size.isInRows, finding.kind != "variant", finding.size.value > 0, let total = finding.size.total
+        guard finding.size.isInRows, finding.size.value > 0, let total = finding.size.total
         else { return nil }
         return Problem.Extent(
             rows: Int(finding.size.value), total: total, split: inputs.count > 1 ? finding.splits.first : nil)

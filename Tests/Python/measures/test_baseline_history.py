@@ -69,7 +69,7 @@ def test_a_broken_day_stops_for_its_cause_and_teaches_nothing(pipeline, fault):
 def test_the_stated_shares_are_those_of_the_days(pipeline):
     today = trips(TODAY).eval("price = price * 3")
     changes = {each["id"]: each for each in pipeline.report(today)["comparison"]["changes"]}
-    [finding] = changes["changes.distributions"]["values"]["findings"]
+    [finding] = [each["values"] for each in changes["changes.distributions"]["findings"]]
     edge = float(re.fullmatch(r"'price': values below ([\d.]+)", finding["figure"])[1])
     shares = [(day["price"] < edge).mean() for day in [*map(trips, range(TODAY)), today]]
     assert [point["value"] for point in finding["history"]] == pytest.approx(shares)

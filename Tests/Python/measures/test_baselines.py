@@ -253,3 +253,22 @@ def test_a_column_that_crosses_the_threshold_by_chance_is_not_new_but_a_leak_is(
     assert measure(*sample(2, 7))["checks"][0]["verdict"] == "warn"
     assert not outcome(*sample(2, 7), *compare)[1]
     assert "leakage.target" in outcome(*sample(3, 0.01), *compare)[1]
+
+
+def test_spelling_variants_are_counted_in_values_also_in_an_older_baseline(tmp_path):
+    def towns(name, *variants):
+        cells = ["Ash", "Elm", "Oak", "Fir", "Yew"] * 40 + [*variants] * 10
+        return write(pandas.DataFrame({"town": cells, "fee": range(len(cells))}), tmp_path / f"{name}.csv")
+
+    options, path = ("--checks", "integrity.values"), tmp_path / "baseline.json"
+    data = towns("data", "ash", "ELM")
+    [check] = measure(data, *options, "--write-baseline", path)["checks"]
+    [finding] = check["findings"]
+    assert [finding[key] for key in ("kind", "size", "unit", "of_rows")] == ["variant", 2, "values", None]
+
+    recorded = json.loads(path.read_text())
+    recorded["checks"][0]["findings"][0] |= {"unit": "rows", "of_rows": 220}
+    path.write_text(json.dumps(recorded))
+    gate = (*options, "--compare", path, "--fail-on", "integrity:new")
+    run(data, *gate, expect=(0,))
+    assert "values: 2 before, 4 now" in run(towns("more", "ash", "ELM", "oak", "FIR"), *gate, expect=(1,)).stderr

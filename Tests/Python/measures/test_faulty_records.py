@@ -62,8 +62,9 @@ def test_a_stretch_without_tags_is_named(tmp_path):
     rows = [{"tokens": sentence(random, 4).split(), "tags": random.choices(["O", "O", "B-X"], k=4)} for _ in range(400)]
     assert check(rows, tmp_path, "labels.alignment")["verdict"] == "pass"
     abandoned = rows[:250] + [row | {"tags": ["O"] * 4} for row in rows[250:]]
-    [found] = check(abandoned, tmp_path, "labels.alignment")["values"]["findings"]
-    assert found["kind"] == "untagged" and 240 <= found["first_row"] <= 250 and found["last_row"] == 399
+    [found] = check(abandoned, tmp_path, "labels.alignment")["findings"]
+    [stretch] = found["values"]["parts"]
+    assert found["kind"] == "untagged" and 240 <= stretch["first_row"] <= 250 and stretch["last_row"] == 399
 
 
 def test_an_identifier_that_a_join_repeated_is_found(tmp_path):

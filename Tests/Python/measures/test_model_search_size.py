@@ -208,6 +208,13 @@ def with_shifted_targets(table: pandas.DataFrame, rows: range) -> pandas.DataFra
     return table.assign(**{target: table[target].mask(table.index.isin(rows), table[target].shift())})
 
 
+def shifted_stretch(check) -> dict:
+    [finding] = check["findings"]
+    [stretch] = finding["values"]["parts"]
+    assert finding["kind"] == "shifted"
+    return stretch
+
+
 @pytest.mark.parametrize("rows", [20_000, pytest.param(200_000, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("generate", [readings, amounts, checkered, topics, answers])
 def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
@@ -215,13 +222,13 @@ def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
     sound = check("labels.alignment", train=table)
     assert (sound["verdict"], sound["not_searched"]) == ("pass", []) and "sample" not in sound["summary"]
     found = check("labels.alignment", train=with_shifted_targets(table, last))
-    assert [(each["kind"], each["offset"]) for each in found["values"]["findings"]] == [("shifted", 1)]
+    assert shifted_stretch(found)["offset"] == 1
     assert_lists(found, last)
 
 
 def test_the_ends_of_a_long_shift_are_found_between_the_sampled_blocks(check):
     found = check("labels.alignment", train=with_shifted_targets(readings(80_000), range(21_500, 68_500)))
-    [stretch] = found["values"]["findings"]
+    stretch = shifted_stretch(found)
     assert (stretch["first_row"], stretch["last_row"]) == pytest.approx((21_500, 68_500), abs=30)
 
 
@@ -241,7 +248,7 @@ def test_a_job_finds_a_shift_in_the_last_rows(tmp_path):
     table = with_shifted_targets(readings(20_000), range(19_700, 20_000))
     arguments = [*write_parts(tmp_path, {"train": table}, 2), "--checks", "labels.alignment"]
     [found] = Job(tmp_path / "job").start(*arguments).finish().report()["checks"]
-    [stretch], [expected] = found["values"]["findings"], measure(*arguments)["checks"][0]["values"]["findings"]
+    stretch, expected = shifted_stretch(found), shifted_stretch(measure(*arguments)["checks"][0])
     assert stretch["offset"] == 1 and stretch["rows"] == pytest.approx(expected["rows"], abs=10)
 
 

@@ -36,7 +36,7 @@ def test_a_new_shift_in_time_warns_without_advising_a_random_split(tmp_path):
     data = series(Random(1))
     shifted = replace(data, test=edited(data.test, "plan", lambda _: "student", share=0.7))
     found = checks(shifted, tmp_path, "drift.columns")["drift.columns"]
-    assert found["verdict"] == "warn" and found["values"]["findings"][0]["columns"] == ["plan"]
+    assert found["verdict"] == "warn" and found["findings"][0]["column"] == "plan"
     assert "random" not in found["advice"] and "split again" not in found["advice"]
 
 

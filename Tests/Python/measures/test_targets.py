@@ -19,9 +19,10 @@ def alarm(data, folder, check):
 @pytest.mark.parametrize("generate, offset", [(texts, 1), (numbers, -2), (pairs, 3)])
 def test_a_shift_is_named_with_its_rows_and_offset(generate, offset, tmp_path):
     data = generate(Random(1))
-    [found] = alarm(shifted(data, 150, offset), tmp_path, "labels.alignment")["values"]["findings"]
-    assert (found["split"], found["offset"], found["columns"]) == ("train", offset, [data.target])
-    assert abs(found["first_row"] - 150) < 25 and len(data.train) - found["last_row"] < 25
+    [found] = alarm(shifted(data, 150, offset), tmp_path, "labels.alignment")["findings"]
+    [stretch] = found["values"]["parts"]
+    assert (found["splits"], stretch["offset"], found["column"]) == (["train"], offset, data.target)
+    assert abs(stretch["first_row"] - 150) < 25 and len(data.train) - stretch["last_row"] < 25
 
 
 def with_shuffled_targets(data, split):
@@ -37,8 +38,8 @@ def with_shuffled_targets(data, split):
     (preferences, "labels.alignment"),
 ])
 def test_a_split_with_shuffled_targets_fails(generate, check, split, tmp_path):
-    [found] = alarm(with_shuffled_targets(generate(Random(1)), split), tmp_path, check)["values"]["findings"]
-    assert (found["kind"], found["split"], found["verdict"]) == ("unrelated", split, "fail")
+    [found] = alarm(with_shuffled_targets(generate(Random(1)), split), tmp_path, check)["findings"]
+    assert (found["kind"], found["splits"], found["verdict"]) == ("unrelated", [split], "fail")
 
 
 def test_examples_show_the_text_that_does_not_belong(tmp_path):
@@ -83,8 +84,8 @@ def test_a_label_that_two_columns_decide_together_is_learnable(tmp_path):
 def test_a_formula_names_only_the_columns_that_it_needs(tmp_path):
     data = edited_everywhere(
         numbers(Random(1)), "outcome", lambda row: round(float(row["balance"]) * 100 / int(row["age"])))
-    [found] = alarm(data, tmp_path, "leakage.shortcuts")["values"]["findings"]
-    assert (found["form"], found["columns"]) == ("product", ["age", "balance"])
+    [found] = alarm(data, tmp_path, "leakage.shortcuts")["findings"]
+    assert (found["values"]["form"], found["values"]["columns"]) == ("product", ["age", "balance"])
 
 
 def test_an_answer_among_listed_options_is_no_echo(tmp_path):

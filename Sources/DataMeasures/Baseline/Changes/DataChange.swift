@@ -66,17 +66,12 @@ enum DataChange: String, CaseIterable, NamedCheck {
             + "(\(option: .acceptChanges))."
     }
 
-    /// - Parameter groups: The findings for each entry of the result's values.
-    func result(of groups: [[Finding]], overview: String) -> CheckResult {
-        let completed = groups.map { group in
-            group.map { finding in
-                var finding = finding.with(tier: .defect)
-                finding.advice = remedy
-                return finding
-            }
+    func result(of findings: [Finding], overview: String) -> CheckResult {
+        let completed = findings.map { finding in
+            var finding = finding.with(tier: .defect)
+            finding.advice = remedy
+            return finding
         }
-        return plainResult(
-            of: .measured(
-                Measurement(listingGroups: completed.filter { !$0.isEmpty }, overview: overview, exampleLimit: 0)))
+        return plainResult(of: .measured(Measurement(listing: completed, overview: overview, exampleLimit: 0)))
     }
 }

@@ -1,17 +1,15 @@
 internal import QuorumCore
 
 extension DataComparison {
-    /// The checks that ran before and no longer do. Those with the same reason form one group.
-    var lostChecks: [[Finding]] {
+    /// The checks that ran before and no longer do.
+    var lostChecks: [Finding] {
         let lost = earlier.checks.filter { $0.verdict > .skipped && isLost($0.id) }.map { before in
             let skipped = report[check: before.id].map { Message(verbatim: $0.summary) }
             return (id: before.id, reason: skipped ?? Message("the settings have no such rule"))
         }
-        return lost.map(\.reason).distinct.map { reason in
+        return lost.map(\.reason).distinct.flatMap { reason in
             lost.filter { $0.reason == reason }.map {
-                finding($0.id, .warn, "\($0.id) no longer runs: \(reason)", in: []).with(values: [
-                    "kind": .text("skipped")
-                ])
+                finding($0.id, .warn, "\($0.id) no longer runs: \(reason)", in: [])
             }
         }
     }

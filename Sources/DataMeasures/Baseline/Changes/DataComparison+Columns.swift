@@ -2,16 +2,15 @@ internal import QuorumCore
 
 /// Changes of the columns, their types, periods and keys.
 extension DataComparison {
-    /// The columns that are gone or new in the same splits form one group.
-    var columnChanges: [[Finding]] {
+    /// The columns that are gone, have another type, or are new.
+    var columnChanges: [Finding] {
         func changed(_ find: (SplitVersions) -> [String], _ describe: (_ column: String, _ splits: [String]) -> Finding)
-            -> [[Finding]]
+            -> [Finding]
         {
             let found = splits.map(find)
-            return found.distinct.filter { !$0.isEmpty }.map { names in
+            return found.distinct.filter { !$0.isEmpty }.flatMap { names -> [Finding] in
                 let places = found.indices.filter { found[$0] == names }.map { splits[$0].now.name }
-                let list = ReportValue.list(names.map { .text($0) })
-                return names.map { describe($0, places).with(values: ["columns": list]) }
+                return names.map { describe($0, places) }
             }
         }
         func names(of columns: [String], without others: [String]) -> [String] {
@@ -28,7 +27,7 @@ extension DataComparison {
         } _: {
             finding("added", .warn, "the column '\($0)' is new\(place($1))", column: $0, in: $1)
         }
-        return gone + columns.compactMap { typeChange(of: $1, in: [$0.now.name]) }.map { [$0] } + added
+        return gone + columns.compactMap { typeChange(of: $1, in: [$0.now.name]) } + added
     }
 
     private func typeChange(of column: ColumnVersions, in splits: [String]) -> Finding? {

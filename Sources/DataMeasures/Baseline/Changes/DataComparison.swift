@@ -77,21 +77,19 @@ struct DataComparison {
                 return change.plainResult(of: .skipped("the report was made without a snapshot of the data"))
             }
             func result(_ findings: [Finding], otherwise overview: String) -> CheckResult {
-                change.result(of: findings.map { [$0] }, overview: overview)
+                change.result(of: findings, overview: overview)
             }
             func unusual(_ findings: [Finding]) -> [Finding] { findings.filter { !recurs($0, of: change) } }
             return switch change {
             case .rows: result(rowChanges, otherwise: "each split has about as many rows as before")
-            case .columns:
-                change.result(of: structure.map(unusual), overview: "the columns and their types are as before")
+            case .columns: result(unusual(structure), otherwise: "the columns and their types are as before")
             case .missing: result(missing, otherwise: "about as many values are missing as before")
             case .labels: result(unusual(relabeling) + ofLabel, otherwise: labelsAsBefore)
             case .distributions:
                 result(isExplained ? ofOthers : unusual(cellChanges), otherwise: "no column's distribution has shifted")
             case .times: result(periodChanges + ofTimes, otherwise: "no recorded period has shrunk or jumped")
             case .keys: result(unusual(repeatedKeys), otherwise: "no column that was recorded as unique has repeats")
-            case .checks:
-                change.result(of: lostChecks, overview: "every check that ran before has run again")
+            case .checks: result(lostChecks, otherwise: "every check that ran before has run again")
             }
         }
     }
@@ -105,7 +103,7 @@ struct DataComparison {
     var recurring: [(String, Double)] {
         let all: [(DataChange, [Finding])] = [
             (.labels, relabeling), (.distributions, cellChanges), (.keys, repeatedKeys),
-            (.columns, Array(columnChanges.joined())),
+            (.columns, columnChanges),
         ]
         return all.flatMap { change, findings in
             findings.filter { recurs($0, of: change) }.map { ($0.key(in: change.id), NewRowsSize($0.size).value) }
@@ -119,7 +117,7 @@ struct DataComparison {
         Finding(
             verdict: verdict, column: column, splits: splits, kind: kind, size: size, statement: statement,
             requiresKind: kind != nil
-        ).with(values: ["kind": .text(kind ?? "shift")])
+        )
     }
 
     /// Names the splits, unless they are all.

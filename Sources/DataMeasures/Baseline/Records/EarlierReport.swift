@@ -97,7 +97,7 @@ extension EarlierReport {
             guard let id = check["id"]?.stringValue, let verdict = check["verdict"]?.stringValue.flatMap(Verdict.init)
             else { return nil }
             let findings = check["findings"]?.arrayValue?.compactMap { value in
-                Finding(recorded: value).map { ($0, value["accepted"] == true) }
+                Finding(recorded: value, check: id).map { ($0, value["accepted"] == true) }
             }
             return Check(
                 id: id, verdict: verdict, summary: check["summary"]?.stringValue ?? "",

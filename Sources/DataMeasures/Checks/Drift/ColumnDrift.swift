@@ -84,10 +84,7 @@ struct ColumnDrift: Check {
         var measurement = Measurement(
             listing: findings + shifts, overview: summaryWithoutDrift(comparisons), exampleLimit: 0)
         measurement.columns = findings.compactMap(\.column) + drifted.map(\.drift.name)
-        measurement.values = [
-            "columns": table.values(comparisons),
-            "findings": entries(broken.map { [$0] } + absent + [shifts.filter { $0.verdict > .pass }]),
-        ]
+        measurement.values = ["columns": table.values(comparisons)]
         measurement.examples = examples(drifted, data)
         measurement.figures +=
             [table.figure("Drift by column", comparisons)]
@@ -117,20 +114,6 @@ struct ColumnDrift: Check {
             column: drift.name, statement: drift.statement(comparison.pair),
             advice: Message("Look for a change of source, period or unit. \(comparison.design.adviceOnShift)")
         ).with(statistic: drift.statistic)
-    }
-
-    /// Returns the `findings` of the check's values, with one entry for each group of alarms and the failures first.
-    private func entries(_ groups: [[Finding]]) -> ReportValue {
-        let entries = [Verdict.fail, .warn].flatMap { verdict in
-            groups.filter { $0.map(\.verdict).max() == verdict }.map { group -> ReportValue in
-                [
-                    "kind": .text(group[0].kind ?? "drift"),
-                    "columns": .list(group.compactMap(\.column).distinct.map { .text($0) }),
-                    "verdict": .text(verdict.rawValue),
-                ]
-            }
-        }
-        return .list(entries)
     }
 
     private func breaks(_ design: SplitDesign, _ data: PartitionedData) -> [Finding] {

@@ -42,6 +42,6 @@ struct WritingDrift: InMemoryCheck {
         return data.finding(
             .warn, .init(abs(difference), unit: "difference in share"), in: [other.split, base.split],
             column: source.name, statement: clauses.joined(by: "; ")
-        ).with(examples: examples, values: ["kind": "writing"])
+        ).with(examples: examples)
     }
 }

@@ -75,7 +75,6 @@ struct BaselineModel: Check {
         measurement.caveats = ModelSample.caveats(rows: rows.count, of: sample.available[sample.data.trainingSplit])
         measurement.values = [
             "rows": .integer(rows.count), "correlation": .number(fit.correlation), "z": .number(fit.z),
-            "findings": measurement.values["findings"]!,
         ]
         if findings.allSatisfy({ $0.verdict == .warn || $0.kind == "unrelated" }) {
             measurement.possibleCauses = ["labels.alignment"]

@@ -48,7 +48,7 @@ struct SharedInteractions: InMemoryCheck {
                     "\(count: rows.count) of \(count: keys[split].count) \(data.splits[split].name) rows have the same "
                         + "\(names: columns) as a row of \(training)")
             ).with(
-                examples: examples, values: ["kind": .text(reason.kind), "columns": .list(columns.map { .text($0) })])
+                examples: examples, values: ["columns": .list(columns.map { .text($0) })])
         }
         func flaggedRows() -> [FlaggedRow] {
             leaks.flatMap { split, rows in rows.map { FlaggedRow(split: split, row: $0, reason: reason) } }

@@ -101,7 +101,7 @@ enum ReadingCheck: String, CaseIterable, Check {
             advice: "The other results cover only what was read. \(remedy)")
         return [
             unread.with(values: [
-                "kind": .text("unread"), "bytes": .integer(missed.reduce(0) { $0 + $1.bytes }),
+                "bytes": .integer(missed.reduce(0) { $0 + $1.bytes }),
                 "read_bytes": .integer(account.readBytes),
             ])
         ]

@@ -84,8 +84,7 @@ struct BrokenRule {
     }
 
     private func findings(_ examples: [RowAddress: Example], advice: Message) -> [Finding] {
-        let total = splits.reduce(0) { $0 + result.counts[$1].rows }
-        return splits.map { split in
+        splits.map { split in
             let shown = result.counts[split].first.sorted.map { examples[$0]! }
             var finding = data.finding(
                 verdict, rows: result.counts[split].rows, in: [split], column: column, kind: kind,
@@ -99,10 +98,7 @@ struct BrokenRule {
             }
             return finding.with(
                 examples: shown.prefix(data.settings.exampleLimit).map(reported),
-                values: [
-                    "kind": .text(reason.kind), "line": .integer(rule.line), "rows": .integer(total),
-                    "columns": columnList,
-                ])
+                values: ["line": .integer(rule.line), "columns": columnList])
         }
     }
 

@@ -114,7 +114,7 @@ enum RuleCheck: String, CaseIterable, Check {
             size: Finding.Size(excess, unit: isShort ? "rows too few" : "rows too many"), statement: statement,
             advice: "Find out whether an export was cut short or a join has multiplied rows."
         ).with(values: [
-            "kind": .text(rawValue), "line": .integer(rule.line), "split": ReportValue(name), "rows": .integer(count),
+            "line": .integer(rule.line), "split": ReportValue(name), "rows": .integer(count),
         ])
     }
 
@@ -137,6 +137,6 @@ enum RuleCheck: String, CaseIterable, Check {
                 ? "the data has no column '\(name)', which line \(rule.line) names\(hint)"
                 : "\(splits) \(lacking.count == 1 ? "has" : "have") no column '\(name)', which line \(rule.line) names\(hint)",
             advice: "Restore the column, or correct its name in the settings. If it may be absent, set required: false."
-        ).with(values: ["kind": .text(rawValue), "line": .integer(rule.line)])
+        ).with(values: ["line": .integer(rule.line)])
     }
 }
