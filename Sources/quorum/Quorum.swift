@@ -92,15 +92,13 @@ struct Quorum: AsyncParsableCommand {
         }
     }
 
-    /// Looks for aliases and mistyped names only after parsing has failed, so that they cost other runs nothing.
+    /// Looks for mistyped names only after parsing has failed, so that they cost other runs nothing.
     private static func parse(_ arguments: [String], as root: any ParsableCommand.Type) throws -> any ParsableCommand {
         do {
             return try root.parseAsRoot(root == Quorum.self ? arguments : Array(arguments.dropFirst()))
         } catch {
             guard root.exitCode(for: error) == .validationFailure else { throw error }
             let invocation = Invocation(arguments)
-            let resolved = invocation.resolvingAliases
-            if resolved != arguments { return try parse(resolved, as: root) }
             // In `--label -x`, the word that looks like an option is meant as a value.
             let problem = root.message(for: error)
             guard !problem.hasPrefix("Missing value"),

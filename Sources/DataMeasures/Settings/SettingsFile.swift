@@ -18,7 +18,7 @@ package struct SettingsFile {
     static let version = 2
     private static let errorCode = "bad_settings"
     private static let optionsOnly: Set = [
-        "json", "html", "markdown", "write_clean", "clean_plan", "write_baseline", "embed", "embed_endpoint", "vectors",
+        "json", "html", "markdown", "out", "plan", "write_baseline", "embed", "embed_endpoint", "vectors",
         "heard", "recogniser", "recogniser_endpoint", "temporary", "memory", "threads", "project", "settings",
     ]
 

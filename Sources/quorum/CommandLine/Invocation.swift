@@ -32,18 +32,6 @@ struct Invocation {
         options = OptionList(of: command)
     }
 
-    /// The arguments with the documented name in place of each alias.
-    var resolvingAliases: [String] {
-        let end = arguments.firstIndex(of: "--") ?? arguments.count
-        let resolved = arguments[..<end].map { argument -> String in
-            guard argument.hasPrefix("--") else { return argument }
-            let name = argument.dropFirst(2).prefix { $0 != "=" }
-            guard let documented = aliases[String(name)] else { return argument }
-            return "--\(documented)\(argument.dropFirst(2 + name.count))"
-        }
-        return resolved + arguments[end...]
-    }
-
     /// The error for an unknown command or option, with the usage. Nil if all names are known.
     ///
     /// An unknown name is reported first, because other errors often follow from it.
@@ -72,8 +60,6 @@ struct Invocation {
 
     private var fullName: String { (["quorum"] + path).joined(separator: " ") }
 
-    private var aliases: [String: String] { OptionAlias.all(of: path, among: options.own) }
-
     private var unknownCommand: String? {
         let subcommands = command.configuration.subcommands
         guard !subcommands.isEmpty, let typed = arguments.dropFirst(path.count).first, !typed.hasPrefix("-"),
@@ -88,8 +74,7 @@ struct Invocation {
     }
 
     private var unknownOption: String? {
-        let aliases = aliases
-        let known = options.own.union(aliases.keys).union(Self.builtInOptions)
+        let known = options.own.union(Self.builtInOptions)
         for argument in arguments.prefix(while: { $0 != "--" }) where argument.hasPrefix("-") {
             let typed = String(argument.prefix { $0 != "=" })
             let name = String(typed.drop { $0 == "-" })
@@ -97,9 +82,9 @@ struct Invocation {
                 typed.hasPrefix("--") ? !known.contains(name) : name.count > 1 && name.first?.isLetter == true
             guard isUnknown else { continue }
             let meant = NameSuggestions.options(
-                for: name, of: path, among: options.documented, aliases: aliases,
+                for: name, of: path, among: options.documented,
                 ofOtherCommands: OptionList(of: Quorum.self).documentedInSubcommands)
-            return "Unknown option '\(typed)'." + (Self.question(meant.map { "--" + $0 }).map { " " + $0 } ?? "")
+            return "Unknown option '\(typed)'." + (Self.question(meant).map { " " + $0 } ?? "")
         }
         return nil
     }

@@ -17,19 +17,33 @@ enum NameSuggestions {
         "dev": ["validation"], "val": ["validation"], "valid": ["validation"],
         "delimiter": ["separator"], "sep": ["separator"], "lang": ["language"], "query": ["for"],
         "silent": ["quiet"], "verbose": ["all"], "strict": ["fail-on"], "md": ["markdown"],
-        "previous": ["compare"], "save-baseline": ["write-baseline"],
+        "previous": ["compare"], "baseline": ["compare"], "save-baseline": ["write-baseline"],
         "no-divide": ["no-split"], "embeddings": ["vectors", "embed"], "tmp": ["temporary"], "tmpdir": ["temporary"],
-        "overwrite": ["force"], "force": ["overwrite"],
+        "overwrite": ["force"], "force": ["overwrite"], "threads": ["jobs"], "jobs": ["threads"],
+        "license": ["licence"], "normalize": ["normalise"], "recognizer": ["recogniser"],
+        "recognizer-endpoint": ["recogniser-endpoint"],
     ]
 
     /// Names whose meaning depends on the command. They take precedence.
     private static let optionSynonymsByCommand: [String: [String: [String]]] = [
         "measure": [
-            "out": ["html", "json", "write-clean"], "output": ["html", "json", "write-clean"],
-            "report": ["html", "json", "markdown"], "format": ["html", "json", "markdown"], "clean": ["write-clean"],
-            "workers": ["threads"], "labels": ["label"], "exclude": ["ignore"],
+            "out": ["html", "json"], "output": ["html", "json"], "report": ["html", "json", "markdown"],
+            "format": ["html", "json", "markdown"], "workers": ["threads"], "labels": ["label"], "exclude": ["ignore"],
         ],
-        "clean": ["format": ["clean-format"]],
+        "clean": ["format": ["clean-format"], "write-clean": ["out"], "clean-plan": ["plan"]],
+        "consensus": ["annotator": ["worker"], "reference": ["gold"]],
+        "import": ["worker": ["annotator"]],
+        "chunk": ["text": ["column"]],
+    ]
+
+    /// Options that ask a command for the work of another command, with the words that run that command.
+    private static let otherCommandsByCommand: [String: [String: String]] = [
+        "measure": [
+            "clean": "clean", "write-clean": "clean --out", "clean-plan": "clean --plan",
+            "clean-format": "clean --clean-format", "keep": "clean --keep", "drop": "clean --drop",
+            "no-split": "clean --no-split", "ratios": "clean --ratios", "seed": "clean --seed",
+            "join-similar": "clean --join-similar", "max-loss": "clean --max-loss",
+        ]
     ]
 
     static func commands(for typed: String, among names: [String]) -> [String] {
@@ -37,22 +51,28 @@ enum NameSuggestions {
         return misspelled(typed, among: names).map { [$0] } ?? []
     }
 
-    /// All names are without their dashes.
+    /// Returns what to type instead of an unknown option, such as `--label` or `quorum clean --keep`.
+    ///
+    /// The names in the parameters are without their dashes.
     ///
     /// - Parameters:
     ///   - path: The names of the command and its subcommand.
     ///   - ofOtherCommands: One of these is no typing error, however much it resembles an option of this command.
     static func options(
-        for typed: String, of path: [String], among names: [String], aliases: [String: String],
-        ofOtherCommands: @autoclosure () -> Set<String>
+        for typed: String, of path: [String], among names: [String], ofOtherCommands: @autoclosure () -> Set<String>
     ) -> [String] {
-        if names.contains(typed) { return [typed] }
-        if let synonyms = optionSynonymsByCommand[path.first ?? ""]?[typed] ?? optionSynonyms[typed] {
-            return synonyms.filter { names.contains($0) }
-        }
-        guard let found = misspelled(typed, among: names + aliases.keys.sorted()), !ofOtherCommands().contains(typed)
+        let command = path.first ?? ""
+        if names.contains(typed) { return ["--" + typed] }
+        if let words = otherCommandsByCommand[command]?[typed] { return ["quorum " + words] }
+        let synonyms = optionSynonyms.merging(optionSynonymsByCommand[command] ?? [:]) { _, own in own }
+            .mapValues { $0.filter { names.contains($0) } }
+        if let meant = synonyms[typed] { return meant.map { "--" + $0 } }
+        let usableSynonyms = synonyms.filter { !$0.value.isEmpty }.keys.sorted()
+        guard let found = misspelled(typed, among: names) ?? misspelled(typed, among: usableSynonyms),
+            !ofOtherCommands().contains(typed)
         else { return [] }
-        return [aliases[found] ?? found]
+        let meant = names.contains(found) ? [found] : synonyms[found, default: []]
+        return meant.map { "--" + $0 }
     }
 
     /// The name that `typed` misspells or abbreviates.

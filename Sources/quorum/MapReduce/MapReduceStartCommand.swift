@@ -199,7 +199,7 @@ struct MapReduceStartCommand: ParsableCommand {
 
     /// The word lists and thresholds, which may lie among the data.
     private func otherInputs(_ file: SettingsFile?) -> [String] {
-        [checks.terms, checks.lexicon, checks.thresholds, file?.terms, file?.lexicon].compactMap(\.self)
+        checks.configured.files + [file?.terms, file?.lexicon].compactMap(\.self)
     }
 
     private mutating func fill(from file: SettingsFile, hasSplits: Bool) {

@@ -66,6 +66,12 @@ struct ReportOptions: ParsableArguments {
         return try StandardOutput.isTaken(by: files)
     }
 
+    /// Refuses an output whose path is also that of another of the command's outputs, which `paths` lists in full.
+    static func requireOwnPath(_ path: String?, among paths: [String?]) throws {
+        guard let path, path != StandardOutput.name, paths.count(where: { $0 == path }) > 1 else { return }
+        throw CommandFailure("usage", "two outputs would be written to \(path); give each its own path")
+    }
+
     /// Adds the comparison and the outcome of the gate to a report, and writes its files.
     ///
     /// - Returns: What has become of the baseline that was to be updated, for `printSummary`.
@@ -79,17 +85,10 @@ struct ReportOptions: ParsableArguments {
         return try earlier.flatMap { try baseline.update($0, with: report) }
     }
 
-    /// - Parameters:
-    ///   - update: What `write` has returned.
-    ///   - hasNoChecks: Whether the command offers none, so that their absence needs no mention.
-    func printSummary(
-        _ report: some GatedReport, update: String?, alsoWritten other: String? = nil, hasNoChecks: Bool = false
-    ) {
+    /// - Parameter update: What `write` has returned.
+    func printSummary(_ report: some GatedReport, update: String?, alsoWritten other: String? = nil) {
         let style = TerminalStyle(descriptor: STDOUT_FILENO, environment: ProcessInfo.processInfo.environment)
-        let showsOnlyReading = hasNoChecks && report.checkIDs.isEmpty
-        print(
-            showsOnlyReading ? report.readingText(style) : report.text(style, listsAllChecks: all, page: html),
-            terminator: "")
+        print(report.text(style, listsAllChecks: all, page: html), terminator: "")
         for case let path? in [html, markdown, json, junit, baseline.pathToWrite(for: report), other] {
             print("Wrote \(path)")
         }

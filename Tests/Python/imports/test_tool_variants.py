@@ -10,7 +10,7 @@ import pytest
 
 from support import consensus
 from support.mapreduce import measure_both_ways
-from support.measure import measure
+from support.measure import measure, run_clean
 from support.tool_exports import EXPORTS, TEXTS, Project, delimited, label_studio, label_studio_rows, lines, region
 
 
@@ -135,7 +135,8 @@ def test_cleaning_keeps_every_answer(tmp_path, name, rows):
     train, test = tmp_path / "train.json", tmp_path / "test.json"
     train.write_text(EXPORTS[name][1])
     test.write_text(json.dumps(json.loads(EXPORTS[name][1].replace(TEXTS[-1], "Hums at night."))[-1:]))
-    measure("--train", train, "--test", test, "--label", "mood", "--write-clean", tmp_path / "clean")
+    run_clean("--train", train, "--test", test, "--label", "mood", "--out", tmp_path / "clean",
+              "--clean-format", "standard")
     assert pyarrow.parquet.read_metadata(tmp_path / "clean" / "train.parquet").num_rows == rows
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.gate import Project, items
-from support.measure import run
+from support.measure import run, run_clean
 from support.program import is_test_build
 from support.python_package import quorum_data
 from support.settings import orders, settings_file, write_splits
@@ -63,7 +63,7 @@ def test_no_baseline_is_written(data, tmp_path):
 
 
 def test_cleaning_does_not_take_it_for_a_check_without_findings(data, tmp_path):
-    done = run(data, "--checks", "none", "--drop", BROKEN, "--write-clean", tmp_path / "clean", expect=(2,))
+    done = run_clean(data, "--drop", BROKEN, "--out", tmp_path / "clean", expect=(2,))
     assert "stopped with an error" in done.stderr and not (tmp_path / "clean").exists()
 
 

@@ -11,7 +11,7 @@ import pyarrow.parquet
 import pytest
 
 from support.corpora import clip, json_lines, write_folder
-from support.measure import measure
+from support.measure import measure, run_clean
 from support.program import quorum_binary
 from support.shapes import sentence
 
@@ -102,3 +102,42 @@ def test_lines_of_text_that_are_renamed_to_csv_get_a_warning(tmp_path):
     lines = "".join(sentence(Random(n)) + "\n" for n in range(30))
     assert "read them as text" in clean(tmp_path, {"train.txt": lines}, "--no-split")
     assert (tmp_path / "clean/train.csv").read_text() == lines
+
+
+@pytest.fixture
+def repeated(tmp_path, monkeypatch):
+    """A file in the working folder, whose last row repeats its first."""
+    monkeypatch.chdir(tmp_path)
+    chance = Random(1)
+    rows = [{"text": sentence(chance), "label": number % 2} for number in range(20)]
+    (tmp_path / "a.jsonl").write_text("".join(json.dumps(row) + "\n" for row in rows + rows[:1]))
+    return tmp_path / "a.jsonl"
+
+
+def test_plan_copies_no_data_unless_out_is_given(repeated, tmp_path):
+    done = run_clean(repeated, "--no-split", "--plan", "plan.csv")
+    assert done.stdout.endswith("Wrote plan.csv: data 20; 1 row dropped, 0 moved\n")
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["a.jsonl", "plan.csv"]
+    done = run_clean(repeated, "--no-split", "--plan", "-", "--out", "copy", "--threads", 1)
+    assert done.stdout == (tmp_path / "plan.csv").read_text()
+    assert len((tmp_path / "copy/data.jsonl").read_text().splitlines()) == 20
+
+
+def test_json_says_how_the_data_was_read(repeated):
+    done = run_clean(repeated, "--json", "-", "--progress")
+    ours, measured = json.loads(done.stdout), measure(repeated, "--checks", "none")
+    assert [ours[key] for key in ("inputs", "reading")] == [measured[key] for key in ("inputs", "reading")]
+    assert ours["settings"]["columns"]["label"]["column"] == "label" and done.stderr.endswith("progress 1.0\n")
+    refused = run_clean(repeated, "--json", "-", expect=(2,))
+    assert "already exists" in json.loads(refused.stdout)["error"]["message"]
+
+
+@pytest.mark.parametrize("options, message", [
+    (["--plan", "a.jsonl"], "already exists"), (["--json", "a.jsonl"], "already exists"),
+    (["--plan", "x", "--out", "x"], "its own path"), (["--json", "clean"], "its own path"),
+    (["--plan", "-", "--json", "-"], "only one"), (["--threads", "0"], "too few"),
+])
+def test_refused_options_write_nothing(repeated, tmp_path, options, message):
+    before = repeated.read_bytes()
+    assert message in run_clean(repeated, *options, expect=(2,)).stderr
+    assert list(tmp_path.iterdir()) == [repeated] and repeated.read_bytes() == before

@@ -6,7 +6,7 @@ import random
 import pandas
 import pytest
 
-from support.measure import measure, run, values
+from support.measure import measure, run_clean, values
 
 
 def semicolon_table(seed: int, rows: int = 60) -> tuple[str, pandas.DataFrame]:
@@ -21,7 +21,7 @@ def semicolon_table(seed: int, rows: int = 60) -> tuple[str, pandas.DataFrame]:
 
 
 def clean(folder, *arguments) -> str:
-    return run(*arguments, "--checks", "none", "--write-clean", folder, expect=(0,)).stderr
+    return run_clean("--clean-format", "standard", *arguments, "--out", folder).stderr
 
 
 def assert_same_rows(frames: list[pandas.DataFrame], meant: pandas.DataFrame) -> None:

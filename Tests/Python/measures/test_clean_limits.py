@@ -5,14 +5,14 @@ import random
 import pandas
 import pyarrow.parquet
 
-from support.measure import run
+from support.measure import run_clean
 from support.shapes import examples, save, split_options, turns
 
-NO_CHECKS = ["--checks", "none"]
+TO_PARQUET = ["--clean-format", "standard"]
 
 
 def plan(tmp_path, *arguments):
-    run(*arguments, *NO_CHECKS, "--clean-plan", tmp_path / "plan.csv", expect=(0,))
+    run_clean(*arguments, "--plan", tmp_path / "plan.csv")
     table = pandas.read_csv(tmp_path / "plan.csv")
     (tmp_path / "plan.csv").unlink()
     return table
@@ -28,12 +28,12 @@ def test_rows_that_are_equal_by_chance_stay(tmp_path):
 def test_cleaning_stops_before_it_takes_most_of_a_split(tmp_path):
     train, test = examples("text", 100, 1), examples("text", 20, 2)
     options = split_options(tmp_path, train + test[:15], test)
-    error = run(*options, *NO_CHECKS, "--write-clean", tmp_path / "clean", expect=(2,)).stderr
+    error = run_clean(*options, "--out", tmp_path / "clean", expect=(2,)).stderr
     assert "only 5 of the 20 distinct rows in split 'test'" in error and not (tmp_path / "clean").exists()
     assert plan(tmp_path, *options, "--max-loss", 1)["to"].value_counts().to_dict() == {"train": 115, "test": 5}
     assert plan(tmp_path, *options, "--keep", "test")["to"].value_counts().to_dict() == {"train": 100, "test": 20}
     options = split_options(tmp_path, train + test, test)
-    assert "none of the 20" in run(*options, *NO_CHECKS, "--clean-plan", "-", "--max-loss", 1, expect=(2,)).stderr
+    assert "none of the 20" in run_clean(*options, "--plan", "-", "--max-loss", 1, expect=(2,)).stderr
 
 
 def test_repeated_rows_are_no_loss(tmp_path):
@@ -52,21 +52,16 @@ def test_an_unlabeled_row_does_not_move_into_training(tmp_path):
 
 def test_values_of_mixed_types_are_kept_as_json_with_a_warning(tmp_path):
     rows = [*examples("openai", 9, 1), {"messages": turns([{"type": "text", "text": "A part."}], "Yes.")}]
-    done = run(save(rows, tmp_path / "a.jsonl"), *NO_CHECKS, "--no-split", "--write-clean", tmp_path / "clean")
+    done = run_clean(save(rows, tmp_path / "a.jsonl"), *TO_PARQUET, "--no-split", "--out", tmp_path / "clean")
     assert "mixed types in 'messages'" in done.stderr
     last = pyarrow.parquet.read_table(tmp_path / "clean" / "data.parquet").to_pylist()[-1]["messages"]
     assert [message["role"] for message in last] == ["system", "user", "assistant"]
     assert last[1]["content"] == '[{"type":"text","text":"A part."}]'
 
 
-def test_cleaning_without_checks_is_not_reported_as_skipped(tmp_path):
-    done = run(save(examples("text", 40, 1), tmp_path / "a.jsonl"), *NO_CHECKS, "--write-clean", tmp_path / "clean")
-    assert done.stdout.startswith("No checks were run")
-
-
 def test_values_that_parquet_cannot_hold_as_they_came_are_named(tmp_path):
     rows = [row | {"hash": 2**63 + number, "size": [2**60 + 1, 0.5][number % 2], "score": [1, 0.5][number % 2]}
             for number, row in enumerate(examples("text", 40, 1))]
-    done = run(save(rows, tmp_path / "a.jsonl"), "--checks", "none", "--write-clean", tmp_path / "clean")
+    done = run_clean(save(rows, tmp_path / "a.jsonl"), *TO_PARQUET, "--out", tmp_path / "clean")
     assert "'hash', so they are stored as text" in done.stderr and "'size', so they are stored as floats" in done.stderr
     assert "'score', so" not in done.stderr

@@ -3,7 +3,7 @@
 import pandas
 import pytest
 
-from support.measure import measure, run
+from support.measure import measure, run_clean
 from support.search_cases import sentences
 from support.shapes import by_id, save, split_options, turns
 
@@ -41,7 +41,7 @@ def test_a_greeting_or_a_script_connects_nothing(tmp_path, start, count):
 def test_cleaning_keeps_continuations_together_and_divides_scripted_chats(tmp_path):
     first = chats(60, 0)
     data = save(first + continued(first) + chats(200, 2, SCRIPT), tmp_path / "data.jsonl")
-    run(data, "--checks", "none", "--write-clean", tmp_path / "out")
+    run_clean(data, "--clean-format", "standard", "--out", tmp_path / "out")
     assert parts(tmp_path / "out")["values"]["pairs"][0]["rows"] == 0
     splits = [pandas.read_parquet(path)["messages"] for path in (tmp_path / "out").glob("*.parquet")]
     assert sum(map(len, splits)) == 320

@@ -5,7 +5,7 @@ import pandas
 import pytest
 
 from support.mapreduce import Job, write_parts
-from support.measure import measure, write
+from support.measure import measure, run_clean, write
 from support.topics import LABELS, mislabeled, tickets
 
 CLEAN = tickets()
@@ -119,8 +119,8 @@ def test_it_never_fails_drops_or_relabels(check, tmp_path):
     (tmp_path / "strict.yaml").write_text("labels.errors:\n  rows_fail: 0.02\n")
     found = check(NOISY, "--thresholds", tmp_path / "strict.yaml")
     assert found["verdict"] == "warn" and not found["rows"].surplus.any()
-    measure("--train", write(NOISY[:500], tmp_path / "train.csv"), "--test", write(NOISY[500:], tmp_path / "test.csv"),
-            *OPTIONS, "--write-clean", tmp_path / "clean")
+    train, test = write(NOISY[:500], tmp_path / "train.csv"), write(NOISY[500:], tmp_path / "test.csv")
+    run_clean("--train", train, "--test", test, "--label", "label", "--out", tmp_path / "clean")
     kept = pandas.concat(pandas.read_csv(tmp_path / f"clean/{name}.csv") for name in ("train", "test"))
     assert sorted(kept.text + kept.label) == sorted(NOISY.text + NOISY.label)
 

@@ -4,7 +4,7 @@ import random
 
 import pandas
 
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.shapes import by_id, examples, save, sentence, turns
 
 
@@ -25,11 +25,12 @@ def test_benchmarks_of_different_shapes_are_found_in_chats_and_dropped(tmp_path)
     ]
     options = [save(rows, tmp_path / "train.jsonl"), "--reference", save(problems, tmp_path / "problems.parquet"),
                "--reference", save(questions, tmp_path / "questions.csv")]
-    found = contamination(*options, "--no-split", "--write-clean", tmp_path / "clean")
+    found = contamination(*options)
     assert found["verdict"] == "fail" and found["summary"].startswith("3 of 63 data rows hold an item of")
     assert "problems.parquet" in found["summary"] and "questions.csv" in found["summary"]
     late = next(example for example in found["examples"] if example["row"] == 60)
     assert problems[0]["problem"][:40] in late["text"] and late["twin_text"][:40] == problems[0]["problem"][:40]
+    run_clean(*options, "--no-split", "--out", tmp_path / "clean")
     changes = pandas.read_csv(tmp_path / "clean" / "changes.csv")
     assert list(changes["row"]) == [60, 61, 62] and set(changes["reason"]) == {"it holds an item of the reference"}
     assert contamination(tmp_path / "clean", *options[1:])["verdict"] == "pass"

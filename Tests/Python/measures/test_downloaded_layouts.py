@@ -3,7 +3,7 @@
 import pandas
 import pytest
 
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.shapes import by_id, examples, png, save
 
 TRAIN, TEST = examples("text", 30, 1), examples("text", 10, 2)
@@ -78,7 +78,8 @@ def test_the_copies_are_found_and_cleaned(tmp_path, layout):
     for split, rows in SPLITS.items():
         layout(tmp_path / "data", split, rows)
     put(tmp_path / "data" / "README.txt", "Train and test data.")
-    assert overlap(tmp_path / "data", "--write-clean", tmp_path / "clean").startswith("3 of 10 test rows are also in")
+    assert overlap(tmp_path / "data").startswith("3 of 10 test rows are also in")
+    run_clean(tmp_path / "data", "--clean-format", "standard", "--out", tmp_path / "clean")
     assert overlap(tmp_path / "clean") == "no row appears in more than one split"
 
 

@@ -8,7 +8,7 @@ import pytest
 from PIL import Image, ImageOps
 
 from support.mapreduce import Job, write_parts
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.pictures import encoded, scene
 from support.program import quorum_binary
 
@@ -105,7 +105,7 @@ def test_join_similar_ignores_the_limits(tmp_path):
     train = scenes(60)
     data = written(tmp_path, train=train, test=[ImageOps.mirror(image) for image in train[-3:]] + scenes(90)[60:])
     limits = limited(tmp_path, max_pixels=1, max_comparisons=1)
-    run(data, *limits, "--write-clean", tmp_path / "clean", "--join-similar")
+    run_clean(data, *limits, "--out", tmp_path / "clean", "--join-similar")
     assert not checks(tmp_path / "clean")[2]["examples"]
 
 

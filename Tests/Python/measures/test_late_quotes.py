@@ -12,7 +12,7 @@ import pytest
 
 from support.api_imports import send
 from support.mapreduce import Job
-from support.measure import measure, run
+from support.measure import measure, run_clean
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
 
@@ -156,7 +156,7 @@ def test_a_file_with_torn_rows_is_divided_only_if_that_is_accepted(tmp_path, col
     assert clean(path, tmp_path / "whole", "--no-split").returncode == 0
     settings = {"data": "data.tsv", "accept": [{"check": "reading.choices", "reason": "The rows are whole."}]}
     (tmp_path / "quorum.yaml").write_text(json.dumps(settings))
-    run("--settings", tmp_path / "quorum.yaml", "--checks", "none", "--write-clean", tmp_path / "out")
+    run_clean("--settings", tmp_path / "quorum.yaml", "--clean-format", "standard", "--out", tmp_path / "out")
     assert (tmp_path / "out/train.csv").exists()
 
 

@@ -1,4 +1,4 @@
-"""Clean copies that `quorum measure --write-clean` makes of recordings, and that are measured again."""
+"""Clean copies that `quorum clean` makes of recordings, and that are measured again."""
 
 import os
 import tarfile
@@ -6,13 +6,13 @@ import tarfile
 import pandas
 
 from support.layouts import TEST, TRAIN, inputs, put
-from support.measure import measure, run, values
+from support.measure import measure, run_clean, values
 from support.recordings import SOUNDS
 
 
 def clean(*arguments):
     folder = arguments[-1]
-    run(*arguments[:-1], "--write-clean", folder, "--checks", "stats.columns", expect=(0,))
+    run_clean(*arguments[:-1], "--clean-format", "standard", "--out", folder)
     return {path.stem: pandas.read_csv(path) if path.suffix == ".csv" else pandas.read_parquet(path)
             for path in folder.iterdir()}
 
@@ -20,7 +20,7 @@ def clean(*arguments):
 def test_a_clean_copy_and_cut_recordings_are_measured(tmp_path):
     put(TRAIN, tmp_path / "d" / "train.parquet")
     put(TEST, tmp_path / "d" / "test.parquet")
-    run(tmp_path / "d", "--write-clean", tmp_path / "clean", "--max-loss", 1, "--checks", "none", expect=(0,))
+    run_clean(tmp_path / "d", "--out", tmp_path / "clean", "--max-loss", 1)
     assert inputs(tmp_path / "clean") == {
         split: len(pandas.read_parquet(tmp_path / "clean" / f"{split}.parquet")) for split in ("train", "test")}
     name = sorted(SOUNDS.glob("vm-*.wav"))[0]
@@ -63,5 +63,5 @@ def test_a_clean_copy_finds_its_recordings(tmp_path, monkeypatch):
 def test_a_clean_copy_of_an_archive_is_refused(tmp_path):
     with tarfile.open(tmp_path / "train.tar", "w") as archive:
         archive.add(SOUNDS / "vm-intro.wav", "a.wav")
-    result = run(tmp_path, "--write-clean", tmp_path / "clean", expect=(2,))
+    result = run_clean(tmp_path, "--out", tmp_path / "clean", expect=(2,))
     assert "train.tar" in result.stderr and "unpack" in result.stderr and not (tmp_path / "clean").exists()

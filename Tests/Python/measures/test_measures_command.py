@@ -52,7 +52,6 @@ def test_files_are_written_and_gates_hold(tmp_path):
     ("a\n1\n", ["--checks", "exact_overlap"], ["--checks", "did you mean leakage.exact_overlap?"]),
     ("a\n1\n", ["--fail-on", "leakge:fail"], ["--fail-on", "did you mean leakage?"]),
     ("a\n1\n", ["--fail-on", "new"], ["--fail-on", "--compare"]),
-    ("a\n1\n", ["--keep", "test"], ["--keep", "--write-clean"]),
     ("a\n1\n", ["--html", "-", "--json", "-"], ["--html and --json", "only one"]),
     ("a\n1\n", ["--fail-on", "bad"], ["--fail-on", "'bad'"]),
     ("a\n1\n", ["--html", "/nowhere/report.html"], ["/nowhere/report.html", "cannot be written"]),

@@ -6,7 +6,7 @@ import datasets
 import pytest
 
 from support.layouts import SHARED, TEST, TRAIN, as_datasets, card, inputs, leaked, put, rows
-from support.measure import run
+from support.measure import run, run_clean
 
 
 @pytest.mark.parametrize("files", [
@@ -87,7 +87,7 @@ def test_a_card_names_nothing_outside_and_no_split_twice(text, said, tmp_path):
     for name in ("d/a.csv", "d/b.csv", "x.csv", "out/train.csv"):
         put(TRAIN, tmp_path / name)
     before = sorted(tmp_path.rglob("*"))
-    result = run(place, "--write-clean", tmp_path / "d" / "clean", expect=(2,))
+    result = run_clean(place, "--out", tmp_path / "d" / "clean", expect=(2,))
     assert said in result.stderr
     assert sorted(tmp_path.rglob("*")) == before
 

@@ -1,4 +1,4 @@
-"""`quorum measure --write-clean` and `--compare`."""
+"""`quorum clean` and `quorum measure --compare`."""
 
 import decimal
 
@@ -10,7 +10,7 @@ import pyarrow.ipc
 import pyarrow.parquet
 import pytest
 
-from support.measure import measure, normalised, run, write
+from support.measure import measure, normalised, run, run_clean, write
 
 
 def planted(rows=900, seed=1):
@@ -26,7 +26,7 @@ def planted(rows=900, seed=1):
 
 
 def clean(folder, *arguments):
-    run(*arguments, "--write-clean", folder, "--checks", "duplicates", "--fail-on", "none", expect=(0,))
+    run_clean(*arguments, "--clean-format", "standard", "--out", folder)
     return {path.stem: pandas.read_csv(path) if path.suffix == ".csv" else pandas.read_parquet(path)
             for path in sorted(folder.iterdir())}
 
@@ -120,7 +120,7 @@ def test_leaks_between_splits_are_mended(tmp_path):
     assert not set(made["train"]["text"].map(normalised)) & set(made["test"]["text"].map(normalised))
     again = clean(tmp_path / "again", *files, "--text", "text", "--label", "label")
     assert all(again[name].equals(part) for name, part in made.items())
-    assert "already exists" in run(*files, "--write-clean", tmp_path / "again", "--fail-on", "none", expect=(2,)).stderr
+    assert "already exists" in run_clean(*files, "--out", tmp_path / "again", expect=(2,)).stderr
 
 
 def test_a_benchmark_stays_what_it_is(tmp_path):
@@ -135,8 +135,8 @@ def test_a_benchmark_stays_what_it_is(tmp_path):
     report = measure("--train", tmp_path / "clean" / "train.csv", "--test", tmp_path / "clean" / "test.csv", *files[4:],
                      "--checks", "leakage.exact_overlap,leakage.near_overlap")
     assert {each["verdict"] for each in report["checks"]} == {"pass"}
-    assert "the splits are: train, test" in run(
-        *files, "--write-clean", tmp_path / "other", "--keep", "dev", expect=(2,)).stderr
+    assert "the splits are: train, test" in run_clean(
+        *files, "--out", tmp_path / "other", "--keep", "dev", expect=(2,)).stderr
 
 
 def test_cells_survive(tmp_path):
@@ -188,7 +188,7 @@ def test_types_and_features_survive(form, tmp_path):
             for part in range(2 if form == "several files" else 1):
                 own = numbers if form == "parquet" else numbers[part * 100:(part + 1) * 100]
                 dataset(own).to_parquet(folder / f"{name}-{part}.parquet")
-    run(folder, "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
+    run_clean(folder, "--out", tmp_path / "clean")
     for name, numbers in (("train", range(200)), ("test", range(200, 260))):
         made = datasets.Dataset.from_parquet(str(tmp_path / "clean" / f"{name}.parquet"), cache_dir=tmp_path / "cache")
         assert made.features == FEATURES and made.to_list() == dataset(numbers).to_list()
@@ -202,7 +202,7 @@ def test_lists_of_different_numbers_stay_lists(tmp_path):
                                "list": pyarrow.array([[5 * first + row] for row in range(40)], pyarrow.list_(kind)),
                                "group": pyarrow.array([(first + row) // 4 for row in range(40)])})
         pyarrow.parquet.write_table(table, folder / f"{name}.parquet")
-    run(folder, "--group", "group", "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
+    run_clean(folder, "--group", "group", "--out", tmp_path / "clean")
     made = pyarrow.parquet.read_table(tmp_path / "clean" / "train.parquet")
     assert made.num_rows == 60 and made.column("list")[-1].as_py() == [119]
 
@@ -216,7 +216,7 @@ def test_types_that_parquet_lacks_become_texts(kind, tmp_path):
     table = pyarrow.table({"n": pyarrow.array(rows, pyarrow.int16()), "odd": cells})
     with pyarrow.ipc.new_file(tmp_path / "t.arrow", table.schema) as file:
         file.write_table(table)
-    run(tmp_path / "t.arrow", "--write-clean", tmp_path / "clean", "--checks", "stats.columns", expect=(0,))
+    run_clean(tmp_path / "t.arrow", "--out", tmp_path / "clean")
     made = pyarrow.concat_tables(
         pyarrow.parquet.read_table(tmp_path / "clean" / f"{name}.parquet") for name in ("train", "validation", "test"))
     assert pyarrow.types.is_string(made.column("odd").type) and pyarrow.types.is_int64(made.column("n").type)

@@ -10,7 +10,7 @@ import numpy
 import pandas
 import pytest
 
-from support.measure import frame, measure, normalised, run, values, write
+from support.measure import frame, measure, normalised, run, run_clean, values, write
 from support.program import quorum_binary
 
 
@@ -239,9 +239,9 @@ def test_only_checks_about_rows_get_a_file(tmp_path):
 def test_the_plan_selects_the_rows_of_the_clean_copy(names, keep, tmp_path):
     splits = {name: repetitive(seed, 150) for seed, name in enumerate(names)}
     arguments = [f"--{name}={write(table, tmp_path / f'{name}.parquet')}" for name, table in splits.items()]
-    arguments += [*keep, "--checks", "none"]
-    plan = pandas.read_csv(io.StringIO(run(*arguments, "--clean-plan", "-", expect=(0,)).stdout))
-    run(*arguments, "--write-clean", tmp_path / "clean", expect=(0,))
+    arguments += keep
+    plan = pandas.read_csv(io.StringIO(run_clean(*arguments, "--plan", "-").stdout))
+    run_clean(*arguments, "--out", tmp_path / "clean")
     whole = pandas.concat(splits.values(), ignore_index=True)
     assert len(plan) == len(whole)
     for name in plan["to"].dropna().unique():
@@ -282,7 +282,7 @@ def test_reports_state_the_version(tmp_path):
 
 
 @pytest.mark.parametrize("option, message", [
-    ("--rows={folder}", "not empty"), ("--clean-plan={path}", "already exists"),
+    ("--rows={folder}", "not empty"), ("--json={path}", "already exists"),
     ("--audio-root={path}", "is not a folder"), ("--named-split=a/b={path}", "cannot be called 'a/b'"),
     ("--named-split=holdout", "name=files"), ("--label=absent", "no column 'absent'")])
 def test_errors_leave_the_folder_unchanged(option, message, tmp_path):
@@ -297,6 +297,6 @@ def test_errors_leave_the_folder_unchanged(option, message, tmp_path):
 def test_a_refused_run_leaves_no_rows_behind(tmp_path):
     data, rows = write(repetitive(1, 20), tmp_path / "train.csv"), tmp_path / "rows"
     assert "name a folder" in run(data, "--rows", "-", expect=(2,)).stderr
-    assert "its own path" in run(data, "--rows", rows, "--write-clean", rows, expect=(2,)).stderr
+    assert "its own path" in run(data, "--rows", rows, "--json", rows, expect=(2,)).stderr
     run(data, "--rows", rows, "--compare", tmp_path / "absent.json", expect=(2,))
     assert not rows.exists()

@@ -7,7 +7,7 @@ import pyarrow
 import pyarrow.parquet
 import pytest
 
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.shapes import by_id, examples, save, sentence, split_options
 
 
@@ -62,7 +62,8 @@ def test_parallel_files_may_have_any_language_and_their_clean_copy_is_measurable
     for split, languages in (("train", "en gl cs"), ("test_2020", "en gl cs"), ("test_2021", "en gl")):
         for language in languages.split():
             (tmp_path / f"data/{split}.{language}").write_text("".join(sentence(random) + "\n" for _ in range(30)))
-    before = measure(tmp_path / "data", "--checks", "none", "--write-clean", tmp_path / "clean")
+    before = measure(tmp_path / "data", "--checks", "none")
+    run_clean(tmp_path / "data", "--clean-format", "standard", "--out", tmp_path / "clean")
     assert before["inputs"][0]["columns"] == ["cs", "en", "gl"] and before["settings"]["left_out"] == []
     after = measure(tmp_path / "clean", "--checks", "none")
     assert [each["split"] for each in after["inputs"]] == ["train", "test_2020", "test_2021"]

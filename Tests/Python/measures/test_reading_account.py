@@ -9,7 +9,7 @@ import pytest
 from support.corpora import write_folder
 from support.layouts import TEST, TRAIN, inputs, put, rows
 from support.mapreduce import Job, assert_same_report
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.settings import outcome, settings_file
 from support.shapes import by_id, png, save, sentence
 from support.workbooks import workbook
@@ -31,12 +31,12 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
     assert "holdout.csv" in outcome(data, *checks, "--fail-on", "leakage")[1]["reading.files"]
     put(rows(28, 30), data / "test.csv")
     assert "Repair" not in run(data, *checks).stdout
-    assert "--train" in run(data, "--checks", "none", "--write-clean", tmp_path / "out", expect=(2,)).stderr
+    assert "--train" in run_clean(data, "--out", tmp_path / "out", expect=(2,)).stderr
     assert not (tmp_path / "out").exists()
     assert "Repair" in run("--train", data / "train.csv", "--test", data / "test.csv", *checks).stdout
     assert not outcome(data, *QUICK, "--reference", data / "holdout.csv")[1]
     accepted = settings_file(tmp_path, {"accept": [{"check": "reading.files", "reason": "For later."}]})
-    run(data, *QUICK, "--settings", accepted, "--write-clean", tmp_path / "out", expect=(0,))
+    run_clean(data, "--settings", accepted, "--out", tmp_path / "out")
 
 
 @pytest.mark.parametrize("name, count, reason, verdict", [
@@ -73,7 +73,7 @@ def test_an_unread_sheet_counts_if_it_may_hold_examples(tmp_path, name, width, v
     report = measure(path, *QUICK)
     assert report["verdict"] == verdict and measure(path, *QUICK, "--sheet", "Jan")["verdict"] == "pass"
     assert_same_report(Job(tmp_path / "job").start(path, *QUICK).finish().report(), report)
-    run(path, "--checks", "none", "--write-clean", tmp_path / "out", expect=(2 if verdict == "fail" else 0,))
+    run_clean(path, "--out", tmp_path / "out", expect=(2 if verdict == "fail" else 0,))
 
 
 @pytest.mark.parametrize("name", ["news.annotated", "news.csv"])
@@ -191,7 +191,8 @@ def test_labels_in_a_file_of_their_own_must_be_for_the_same_rows(data, tmp_path)
     labels = TRAIN[["x"]].assign(outcome=["a", "b"] * 15)
     put(labels, data / "train_labels.csv")
     put(rows(100, 9), data / "test.csv")
-    report = measure(data, *QUICK, "--write-clean", tmp_path / "out")
+    report = measure(data, *QUICK)
+    run_clean(data, "--out", tmp_path / "out")
     assert report["verdict"] == "pass" and report["settings"]["columns"]["label"]["column"] == "outcome"
     assert (tmp_path / "out/train.csv").read_text() == TRAIN.merge(labels).to_csv(index=False)
     put(labels[::-1], data / "train_labels.csv")

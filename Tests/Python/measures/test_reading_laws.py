@@ -15,7 +15,7 @@ import pytest
 
 from support.corpora import json_lines, write_folder
 from support.corpus_layouts import LAYOUTS
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.run_size import quick_or_whole
 from support.workbooks import workbook
 from support.written_files import SYNTAXES, random_file
@@ -38,8 +38,7 @@ def test_every_line_is_a_row_or_has_a_reason(tmp_path, syntax, seed):
 def test_a_cleaned_file_has_the_bytes_of_the_kept_records(tmp_path, syntax, seed):
     chance = Random(f"{syntax} {seed}")
     file, out = random_file(syntax, chance), tmp_path / "out"
-    options = ["--checks", "none", "--no-split", "--clean-format", "input"]
-    measure(file.save(tmp_path, chance), *options, "--write-clean", out)
+    run_clean(file.save(tmp_path, chance), "--no-split", "--out", out)
     kept = [number for number, row in enumerate(file.rows) if row not in file.rows[:number]]
     records = [text + file.line_break * (syntax == "conll") for kind, text in file.parts if kind == "row"]
     opening = [text for kind, text in file.parts if kind in ("comment", "title", "header")]
@@ -81,8 +80,8 @@ def test_cleaning_keeps_values_and_types_in_every_format_that_the_reader_lists(t
     for extension in extensions:
         path, out = tmp_path / f"data{extension}", tmp_path / extension[1:]
         rows = write_typed(random_file("jsonl", Random(f"{extension} {seed}")).rows, path)
-        report = measure(path, "--checks", "none", "--no-split", "--clean-format", clean_format, "--write-clean", out)
-        assert report["reading"]["read"][0]["rows"] == len(rows)
+        done = run_clean(path, "--no-split", "--clean-format", clean_format, "--out", out, "--json", "-")
+        assert json.loads(done.stdout)["reading"]["read"][0]["rows"] == len(rows)
         kept = [row for number, row in enumerate(rows) if row not in rows[:number]]
         loaded = datasets.load_dataset(str(out), cache_dir=tmp_path / "cache")["data"].to_list()
         assert list(map(repr, loaded)) == list(map(repr, kept)), extension

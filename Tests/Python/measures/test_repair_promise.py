@@ -17,7 +17,7 @@ from planted_faults.injectors import (
     groups_in_both_splits,
     shuffled_series,
 )
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.program import REPOSITORY, quorum_binary
 from support.shapes import by_id
 from support.sound_datasets import classes, groups, pairs, series, texts
@@ -53,26 +53,26 @@ def test_a_printed_repair_passes_its_check(generate, inject, check, options, tmp
     (series, shuffled_series, "leakage.time", TIME),
 ])
 def test_no_repair_is_printed_if_cleaning_would_refuse(generate, inject, check, options, tmp_path):
-    arguments = [*inject(generate(Random(1)), Random(2)).write(tmp_path / "data"), *options, "--checks", check]
-    assert repair(run(*arguments, expect=(1,)).stdout) is None
-    assert "Split the data anew" in run(*arguments, "--write-clean", tmp_path / "clean", expect=(2,)).stderr
+    arguments = [*inject(generate(Random(1)), Random(2)).write(tmp_path / "data"), *options]
+    assert repair(run(*arguments, "--checks", check, expect=(1,)).stdout) is None
+    assert "Split the data anew" in run_clean(*arguments, "--out", tmp_path / "clean", expect=(2,)).stderr
     files = [part for split in ("train", "test") for part in ("--train", tmp_path / f"data/{split}.csv")]
-    run(*files, *arguments[1:], "--write-clean", tmp_path / "clean", expect=(0,))
-    assert by_id(measure(tmp_path / "clean", *arguments[1:]))[check]["verdict"] == "pass"
+    run_clean(*files, *arguments[1:], "--out", tmp_path / "clean")
+    assert by_id(measure(tmp_path / "clean", *arguments[1:], "--checks", check))[check]["verdict"] == "pass"
 
 
 def test_groups_that_span_all_periods_are_refused_instead_of_emptying_a_split(tmp_path):
     random = Random(1)
     edited_everywhere(series(random), "shop", lambda _: random.randrange(20)).write(tmp_path)
-    options = [*TIME, "--group", "shop", "--checks", "none", "--write-clean", tmp_path / "clean"]
-    assert "Divide either by time" in run(tmp_path / "train.csv", *options, expect=(2,)).stderr
+    options = [*TIME, "--group", "shop", "--out", tmp_path / "clean"]
+    assert "Divide either by time" in run_clean(tmp_path / "train.csv", *options, expect=(2,)).stderr
     assert not (tmp_path / "clean").exists()
 
 
 def test_one_file_is_divided_by_its_time(tmp_path):
     data = series(Random(1))
     data.split_at_random(data.rows, Random(2)).write(tmp_path)
-    run(tmp_path / "train.csv", *TIME, "--checks", "none", "--write-clean", tmp_path / "clean")
+    run_clean(tmp_path / "train.csv", *TIME, "--out", tmp_path / "clean")
     splits = [read(tmp_path / f"clean/{split}.csv") for split in ("train", "validation", "test")]
     days = [sorted(row["sold_on_day"] for row in rows) for rows in splits]
     assert [len(own) for own in days] == [576, 72, 72]
@@ -85,7 +85,7 @@ def test_labeled_rows_never_move_into_a_split_without_labels(tmp_path):
     test = [{"text": text} for text in [long + " Thanks.", long + " Regards.", *(row["text"] for row in data.test)]]
     train = edited(data.train[:1], "text", lambda _: long) + data.train[1:-3]
     arguments = replace(data, train=train, test=test).write(tmp_path / "data")[:1]
-    run(*arguments, "--checks", "none", "--write-clean", tmp_path / "clean")
+    run_clean(*arguments, "--out", tmp_path / "clean")
     assert read(tmp_path / "clean/test.csv") == test
     assert len(read(tmp_path / "clean/train.csv")) == len(train) - 1
     assert "--keep test" in run(*arguments, "--checks", "leakage.near_overlap").stdout

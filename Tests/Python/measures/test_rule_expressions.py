@@ -10,7 +10,7 @@ import pandas
 import pytest
 
 from support.mapreduce import measure_both_ways
-from support.measure import run, write
+from support.measure import run, run_clean, write
 from support.settings import flagged, outcome, settings_file
 
 FORMATS = [".csv", ".jsonl", ".parquet"]
@@ -30,7 +30,7 @@ def broken_rows(folder, table: pandas.DataFrame, expressions, suffix=".csv") -> 
 def failing_aggregates(folder, table: pandas.DataFrame, conditions, suffix=".csv") -> list[str]:
     settings = settings_file(folder, {"rules": [{"aggregate": condition} for condition in conditions]})
     checks, _ = outcome(write(table, folder / f"data{suffix}"), "--settings", settings, "--checks", "rules.aggregate")
-    return [finding["kind"] for finding in checks["rules.aggregate"]["values"]["findings"]]
+    return [finding["kind"] for finding in checks["rules.aggregate"]["findings"]]
 
 
 def rounded(number: Decimal, unit: str = "0.01") -> float:
@@ -183,8 +183,8 @@ def test_a_distributed_job_and_cleaning_find_the_same_rows(tmp_path):
     settings = settings_file(tmp_path, {"rules": [{"sql": "closed >= opened AND round(amount, 2) = 2.68"}]})
     checks, _ = measure_both_ways(tmp_path, {"train": table}, "--settings", settings, "--checks", "rules")
     assert "is false in 2 rows" in checks["rules.sql"]["summary"]
-    run(write(table, tmp_path / "data.csv"), "--settings", settings, "--checks", "rules", "--drop", "rules",
-        "--write-clean", tmp_path / "clean")
+    run_clean(write(table, tmp_path / "data.csv"), "--settings", settings, "--drop", "rules",
+              "--out", tmp_path / "clean")
     files = [path for path in (tmp_path / "clean").glob("*.csv") if path.name != "changes.csv"]
     assert set(range(40)) - set(pandas.concat(map(pandas.read_csv, files))["n"]) == {3, 30}
 

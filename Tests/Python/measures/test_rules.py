@@ -8,7 +8,7 @@ import numpy
 import pandas
 import pytest
 
-from support.measure import measure, run, write
+from support.measure import measure, run, run_clean, write
 from support.program import quorum_binary
 from support.settings import flagged, orders, outcome, settings_file, write_splits
 
@@ -165,10 +165,10 @@ def test_a_rule_that_cannot_be_tested_fails_quickly(tmp_path, settings):
     _, checks = violations(tmp_path, "text,n\n" + ("a" * 60 + ",1\n") * 5000, settings)
     [failed] = [check for check in checks.values() if check["verdict"] == "fail"]
     assert "could not be tested" in failed["summary"]
-    arguments = [tmp_path / "data.csv", "--settings", tmp_path / "quorum.yaml", "--checks", "none"]
+    arguments = [tmp_path / "data.csv", "--settings", tmp_path / "quorum.yaml"]
     assert (
         "Nothing was written"
-        in run(*arguments, "--drop", "rules", "--write-clean", tmp_path / "clean", expect=(2,)).stderr
+        in run_clean(*arguments, "--drop", "rules", "--out", tmp_path / "clean", expect=(2,)).stderr
     )
 
 
@@ -217,7 +217,7 @@ def test_cleaning_drops_flagged_rows_on_request(tmp_path):
     settings = settings_file(tmp_path, rules)
 
     def changes(name, *options):
-        result = run(data, "--settings", settings, "--checks", "none", "--write-clean", tmp_path / name, *options)
+        result = run_clean(data, "--settings", settings, "--out", tmp_path / name, *options)
         lines = list(csv.DictReader((tmp_path / name / "changes.csv").read_text().splitlines()))
         assert (
             sum(len(pandas.read_csv(tmp_path / name / f"{split}.csv")) for split in ("train", "test")) + len(lines)
@@ -236,21 +236,10 @@ def test_cleaning_drops_flagged_rows_on_request(tmp_path):
     assert list(kept) == [("train", 5), ("train", 9)] and "1 flagged row of test stayed" in warning
     assert "drift.columns flags no rows" in changes("drift", "--drop", "drift.columns")[1]
     assert (
-        "did you mean" in run(data, "--drop", "integrity.number", "--write-clean", tmp_path / "x", expect=(2,)).stderr
+        "did you mean" in run_clean(data, "--drop", "integrity.number", "--out", tmp_path / "x", expect=(2,)).stderr
     )
     settings_file(tmp_path, {"columns": {"age": {"max": 30}}})
-    refusal = run(
-        data,
-        "--settings",
-        settings,
-        "--checks",
-        "none",
-        "--drop",
-        "rules",
-        "--write-clean",
-        tmp_path / "x",
-        expect=(2,),
-    )
+    refusal = run_clean(data, "--settings", settings, "--drop", "rules", "--out", tmp_path / "x", expect=(2,))
     assert "flagged (--drop)" in refusal.stderr
 
 
@@ -259,7 +248,7 @@ def test_cleaning_drops_the_rows_of_a_check_among_similar_texts(tmp_path):
     texts = [" ".join(f"w{word}" for word in random.integers(0, 5000, 40)) for _ in range(100)]
     texts[7:9] = [texts[6] + " ann.lee@mailbox.org", texts[6] + " more"]
     path = write(pandas.DataFrame({"text": texts, "label": [0, 1] * 50}), tmp_path / "data.csv")
-    plan = run(path, "--checks", "none", "--drop", "privacy.pii", "--clean-plan", "-").stdout
+    plan = run_clean(path, "--drop", "privacy.pii", "--plan", "-").stdout
     lines = list(csv.DictReader(plan.splitlines()))
     assert [line["reason"] for line in lines if not line["to"]] == ["flagged by privacy.pii ('text')"]
     assert lines[7]["to"] == "" and lines[6]["to"] == lines[8]["to"]

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from support.mapreduce import Job, mapreduce, measure_both_ways, write_parts
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.page_scripts import call_script
 from support.python_package import quorum_data
 from support.search_cases import CASES, FEW, crowded_copies, joined, sentences, table, texts
@@ -59,13 +59,12 @@ def test_a_benchmark_that_is_too_large_is_searched_for_in_part_and_does_not_pass
     planted = CASES["leakage.reference"].plant(1000, tmp_path)
     planted.reference = planted.reference.rename(columns={"text": "question"})
     (tmp_path / "thresholds.yaml").write_text(json.dumps({"leakage.reference": {"max_bytes": 10_000}}))
-    options = ["--checks", "leakage.reference", "--thresholds", tmp_path / "thresholds.yaml"]
-    arguments = [*planted.write(tmp_path), *options]
-    (check,) = measure(*arguments)["checks"]
+    arguments = [*planted.write(tmp_path), "--thresholds", tmp_path / "thresholds.yaml"]
+    (check,) = measure(*arguments, "--checks", "leakage.reference")["checks"]
     (gap,) = check["not_searched"]
     assert (check["verdict"], gap["of_rows"], gap["rows"] + check["values"]["items"]) == ("fail", 200, 200)
     assert 50 < gap["rows"] < 150
-    assert "--thorough" in run(*arguments, "--write-clean", tmp_path / "out", expect=(2,)).stderr
+    assert "--thorough" in run_clean(*arguments, "--out", tmp_path / "out", expect=(2,)).stderr
 
 
 def test_items_that_consist_of_a_template_are_found(tmp_path):

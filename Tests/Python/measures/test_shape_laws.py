@@ -7,7 +7,7 @@ import pyarrow.parquet
 import pytest
 
 from support.mapreduce import Job, assert_same_report
-from support.measure import measure, run
+from support.measure import measure, run_clean
 from support.run_size import quick_or_whole
 from support.shapes import KINDS, by_id, examples, failures, save, split_options
 
@@ -81,9 +81,9 @@ def without_nulls(value):
 @each_kind
 def test_what_cleaning_writes_passes_and_loads_as_the_input_did(tmp_path, kind):
     train, test = examples(kind, 60, 1), examples(kind, 30, 2)
-    options = [*split_options(tmp_path, train + test[:7] + train[:3], test), "--checks", "none", "--keep", "test"]
-    run(*options, "--write-clean", tmp_path / "parquet", expect=(0,))
-    run(*options, "--write-clean", tmp_path / "json", "--clean-format", "input", expect=(0,))
+    options = [*split_options(tmp_path, train + test[:7] + train[:3], test), "--keep", "test"]
+    run_clean(*options, "--out", tmp_path / "parquet", "--clean-format", "standard")
+    run_clean(*options, "--out", tmp_path / "json")
     for name, rows in (("train", train), ("test", test)):
         assert without_nulls(pyarrow.parquet.read_table(tmp_path / "parquet" / f"{name}.parquet").to_pylist()) == rows
         assert list(map(json.loads, (tmp_path / "json" / f"{name}.jsonl").read_text().splitlines())) == rows

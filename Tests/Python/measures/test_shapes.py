@@ -8,7 +8,7 @@ import subprocess
 import numpy
 import pytest
 
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.program import quorum_binary
 from support.shapes import by_id, examples, failures, png, save, sentence, split_options, turns
 
@@ -43,7 +43,8 @@ def test_a_prompt_with_another_judged_completion_fails_and_is_cleaned(tmp_path):
     train, test = examples("unpaired", 50, 1), examples("unpaired", 20, 2)
     train[0]["prompt"] = test[0]["prompt"]
     options = split_options(tmp_path, train, test)
-    assert check("leakage.parts", *options, "--write-clean", tmp_path / "clean")["verdict"] == "fail"
+    assert check("leakage.parts", *options)["verdict"] == "fail"
+    run_clean(*options, "--out", tmp_path / "clean")
     assert check("leakage.parts", tmp_path / "clean")["verdict"] == "pass"
 
 
@@ -198,7 +199,8 @@ def test_the_start_of_a_training_chat_is_a_leak_that_cleaning_repairs(tmp_path):
     generator = random.Random(3)
     rows = [{"messages": turns(*(sentence(generator) for _ in range(4)))} for _ in range(80)]
     options = split_options(tmp_path, rows[:50], rows[50:] + [{"messages": row["messages"][:3]} for row in rows[:5]])
-    assert check("leakage.parts", *options, "--write-clean", tmp_path / "clean")["verdict"] == "fail"
+    assert check("leakage.parts", *options)["verdict"] == "fail"
+    run_clean(*options, "--out", tmp_path / "clean")
     assert check("leakage.parts", tmp_path / "clean")["verdict"] == "pass"
 
 
@@ -226,7 +228,7 @@ def test_other_ratings_stay_and_lines_are_copied_as_they_are(tmp_path):
             for number in range(40)]
     rows += [row | {"helpfulness": 4, "extra": True} for row in rows[:5]]
     path = save(rows + rows[:3], tmp_path / "rated.jsonl")
-    measure(path, "--write-clean", tmp_path / "clean", "--no-split", "--clean-format", "input")
+    run_clean(path, "--out", tmp_path / "clean", "--no-split")
     assert (tmp_path / "clean/data.jsonl").read_text().splitlines() == path.read_text().splitlines()[:45]
 
 

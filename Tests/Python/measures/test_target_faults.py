@@ -6,7 +6,7 @@ from random import Random
 import pandas
 import pytest
 
-from support.measure import measure, run
+from support.measure import measure, run, run_clean
 from support.planted import completions, dataset, only_problem, problems
 from support.settings import orders, write_splits
 from support.shapes import turns
@@ -145,7 +145,7 @@ def test_copies_that_differ_in_one_column_are_found(copies, verdict, dropped, tm
     data = write_splits(tmp_path / "data", train=train, test=rows[1600:])
     assert measure(data, "--checks", "leakage.neighbours")["checks"][0]["verdict"] == verdict
 
-    run(data, "--checks", "none", "--write-clean", tmp_path / "clean", "--keep", "test", "--drop", dropped)
+    run_clean(data, "--out", tmp_path / "clean", "--keep", "test", "--drop", dropped)
     assert list(pandas.read_csv(tmp_path / "clean/train.csv")["origin"]) == ["crm"] * 1600
     assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
 
@@ -161,7 +161,7 @@ def test_copies_that_differ_in_one_column_name_it(tmp_path):
     listed = pandas.read_csv(tmp_path / "rows/leakage.neighbours.csv")
     assert set(listed[listed["surplus"]]["position"]) >= set(range(3000, 3600))
 
-    run(data, "--checks", "none", "--write-clean", tmp_path / "clean", "--ignore", "g")
+    run_clean(data, "--out", tmp_path / "clean", "--ignore", "g")
     train, test = (pandas.read_csv(tmp_path / f"clean/{split}.csv") for split in ("train", "test"))
     assert (len(train), len(test), list(test)) == (13_000, 3000, list(rows))
     assert measure(tmp_path / "clean", *only)["checks"][0]["verdict"] == "pass"

@@ -12,7 +12,7 @@ import pyarrow
 import pyarrow.feather
 import pytest
 
-from support.measure import measure, run, write
+from support.measure import measure, run, run_clean, write
 from support.program import quorum_binary
 from support.run_size import quick_or_whole
 from support.vectors import CHECK, PLANTED, ROWS, TEST, TRAIN, matrix, pairs
@@ -76,7 +76,8 @@ def test_the_column_is_hidden_from_checks_and_kept_by_cleaning(suffix):
     report = measure(path, "--vectors", "emb")
     assert pairs(report) == PLANTED
     assert "'emb'" not in str([check for check in report["checks"] if "semantic" not in check["id"]])
-    assert "train has no vector for 1 of 40 rows" in run(path, "--vectors", "emb", "--write-clean", "clean").stderr
+    done = run_clean(path, "--vectors", "emb", "--clean-format", "standard", "--out", "clean")
+    assert "train has no vector for 1 of 40 rows" in done.stderr
     assert found("clean", "--vectors", "emb") == PLANTED
 
 
@@ -84,7 +85,7 @@ def test_cleaning_keeps_lists_that_cannot_be_copied_verbatim():
     write(TRAIN.assign(emb=list(matrix(TRAIN))), Path("train.parquet"))
     TEST.assign(emb=list(matrix(TEST)))[:10].to_parquet("a.parquet", index=False)
     TEST.assign(emb=matrix(TEST).tolist())[10:].to_parquet("b.parquet", index=False)
-    run("--train", "train.parquet", "--test", "a.parquet", "b.parquet", "--vectors", "emb", "--write-clean", "clean")
+    run_clean("--train", "train.parquet", "--test", "a.parquet", "b.parquet", "--vectors", "emb", "--out", "clean")
     assert numpy.allclose(numpy.stack(pandas.read_parquet("clean/test.parquet").emb), matrix(TEST))
 
 

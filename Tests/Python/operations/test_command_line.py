@@ -1,25 +1,13 @@
-"""Aliases, suggestions for mistyped names, and the short help."""
+"""Suggestions for mistyped names, and the short help."""
 
-import json
 import re
 
 import pytest
 
 from support.lifecycle import quorum
-from support.settings import orders
 
 
-def test_baseline_means_compare(tmp_path):
-    orders(1, 50).to_csv(tmp_path / "data.csv", index=False)
-    command = ["measure", tmp_path / "data.csv", "--checks", "stats.columns"]
-    baseline = tmp_path / "baseline.json"
-    assert quorum(*command, "--write-baseline", baseline).returncode == 0
-    for words in (["--compare", baseline], ["--baseline", baseline], [f"--baseline={baseline}"]):
-        done = quorum(*command, *words, "--json", "-")
-        assert json.loads(done.stdout)["comparison"]["with"] == str(baseline), done.stderr
-
-
-@pytest.mark.parametrize("command, alias, documented", [
+@pytest.mark.parametrize("command, typed, meant", [
     ("measure", "--baseline", "--compare"),
     ("mapreduce report", "--baseline", "--compare"),
     ("consensus", "--annotator", "--worker"),
@@ -31,20 +19,31 @@ def test_baseline_means_compare(tmp_path):
     ("chunk", "--text", "--column"),
     ("chunk", "--threads", "--jobs"),
     ("clean", "--write-clean", "--out"),
+    ("clean", "--clean-plan", "--plan"),
     ("evaluate", "--normalize", "--normalise"),
+    ("measure", "--recognizer", "--recogniser"),
+    ("measure", "--recognizer-endpoint", "--recogniser-endpoint"),
 ])
-def test_an_alias_is_accepted_but_not_documented(command, alias, documented):
-    assert f"Missing value for '{documented} " in quorum(*command.split(), alias).stderr
-    listed = re.findall(r"--[\w-]+", " ".join(re.findall(r"^  (--.*?)(?: <|  |$)", help_of(command), re.MULTILINE)))
-    assert documented in listed and alias not in listed
+def test_synonym_of_an_option_is_refused_with_a_suggestion(command, typed, meant):
+    done = quorum(*command.split(), typed, "x")
+    assert (done.returncode, done.stderr.splitlines()[0]) == (
+        2, f"Error: Unknown option '{typed}'. Did you mean '{meant}'?")
+
+
+@pytest.mark.parametrize("typed, meant", [
+    ("--write-clean", "--out"), ("--clean-plan", "--plan"),
+    *((name, name) for name in (
+        "--clean-format", "--keep", "--drop", "--no-split", "--ratios", "--seed", "--join-similar", "--max-loss")),
+])
+def test_cleaning_option_of_measure_leads_to_clean(typed, meant):
+    done = quorum("measure", "t.csv", typed, "x")
+    assert (done.returncode, done.stderr.splitlines()[0]) == (
+        2, f"Error: Unknown option '{typed}'. Did you mean 'quorum clean {meant}'?")
+    assert re.search(rf"^  {meant}\s", help_of("clean"), re.MULTILINE)
 
 
 def help_of(command: str) -> str:
     return quorum(*command.split(), "--help").stdout
-
-
-def test_an_operand_is_no_alias():
-    assert "--baseline" in quorum("measure", "--jobs", "1", "--", "--baseline").stderr
 
 
 @pytest.mark.parametrize("line, message", [
@@ -59,7 +58,7 @@ def test_an_operand_is_no_alias():
     ("measure t.csv --fail_on=warn", "Unknown option '--fail_on'. Did you mean '--fail-on'?"),
     ("measure t.csv --basline b", "Unknown option '--basline'. Did you mean '--compare'?"),
     ("measure t.csv --rules r.yaml", "Unknown option '--rules'. Did you mean '--settings'?"),
-    ("measure t.csv --out o", "Unknown option '--out'. Did you mean '--html', '--json' or '--write-clean'?"),
+    ("measure t.csv --out o", "Unknown option '--out'. Did you mean '--html' or '--json'?"),
     ("chunk a.wav --output o", "Unknown option '--output'. Did you mean '--out'?"),
     ("measure t.csv --sarif s.json", "Unknown option '--sarif'."),
     ("measure t.csv --no-progress", "Unknown option '--no-progress'."),

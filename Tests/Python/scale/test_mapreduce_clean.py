@@ -1,8 +1,7 @@
-"""`quorum mapreduce start --clean` drops and moves the rows that `quorum measure --clean-plan` does."""
+"""`quorum mapreduce start --clean` drops and moves the rows that `quorum clean --plan` does."""
 
 import csv
 import io
-import subprocess
 from collections import Counter
 
 import numpy
@@ -10,7 +9,7 @@ import pandas
 import pytest
 
 from support.mapreduce import Job, frames, mapreduce, write_parts
-from support.program import quorum_binary
+from support.measure import run_clean
 
 DUPLICATE = "the same row is kept elsewhere"
 TOGETHER = "rows that belong together are in that split"
@@ -25,8 +24,7 @@ def clean_both_ways(folder, splits, *options, buckets=2):
     changes = [(int(line["part"]), int(line["row"]), line["to"], line["reason"])
                for path in job.records.iterdir() for header, content in frames(path) if header["channel"] == "changes"
                for line in csv.DictReader(io.StringIO(content.decode()))]
-    subprocess.run([quorum_binary(), "measure", *map(str, arguments), "--checks", "none", "--clean-plan",
-                    folder / "plan.csv"], check=True, capture_output=True)
+    run_clean(*arguments, "--plan", folder / "plan.csv")
     parts = [f"{name}-{part:03}.parquet" for name in splits for part in range(PARTS)]
     expected = [(parts.index(line["file"].split("/")[-1]), int(line["row"]), line["to"], line["reason"])
                 for line in csv.DictReader(io.StringIO((folder / "plan.csv").read_text()))

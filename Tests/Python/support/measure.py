@@ -19,6 +19,13 @@ def run(*arguments, expect=(0, 1)):
     return result
 
 
+def run_clean(*arguments, expect=(0,)):
+    result = subprocess.run([quorum_binary(), "clean", *map(str, arguments)], capture_output=True, text=True,
+                            check=False)
+    assert result.returncode in expect, result.stderr
+    return result
+
+
 def measure(*arguments):
     return json.loads(run(*arguments, "--json", "-").stdout)
 

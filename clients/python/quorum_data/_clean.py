@@ -185,7 +185,7 @@ def clean(
     if out is None and not returns_frames:
         raise TypeError("pass out=, a folder for the cleaned files, or pass all splits as data frames of one library")
 
-    with Command("measure", temporary) as command:
+    with Command("clean", temporary) as command:
         roles = dict(input=input, target=target, ignore=ignore, label=label, text=text, id=id, split=split)
         inputs.add_to(command, **roles, group=group, time=time, audio=audio)
         add_settings(command, settings)
@@ -195,15 +195,15 @@ def clean(
         if isinstance(thresholds, Mapping):
             thresholds = command.write_json("thresholds", dict(thresholds))
         plan_file = command.folder / "plan.csv"
-        command.add_paths(thresholds=thresholds, write_clean=out, clean_plan=plan_file)
+        command.add_paths(thresholds=thresholds, out=out, plan=plan_file)
         command.add_options(keep=listed(keep), subset=listed(subset), config=config, threads=threads)
-        command.add_options(checks="none", fail_on="none", json="-", max_loss=max_loss, clean_format=out_format)
+        command.add_options(json="-", max_loss=max_loss, clean_format=out_format or "standard")
         command.add_options(ratios=ratios_option(ratios), seed=seed)
         command.add_file_options(header, separator, encoding, sheet)
         command.limit_memory(memory)
         command.add_flags(no_split=not divide, join_similar=join_similar, exact_labels=exact_labels)
         command.add_flags(thorough=thorough, progress=True)
-        report = command.run(progress, title="clean")
+        report = command.run(progress)
         plan = inputs.without_redundant_files(parse_table(command.read(plan_file)))
 
     for doubt in report.get("doubts", []):

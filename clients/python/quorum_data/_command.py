@@ -83,14 +83,14 @@ class Command:
         """Return the text of an output file."""
         return self._hide_paths(path.read_bytes().decode(errors="replace"))
 
-    def run(self, progress: bool | None = False, title: str | None = None) -> dict[str, Any]:
+    def run(self, progress: bool | None = False) -> dict[str, Any]:
         """Run the command and return the JSON that it prints."""
-        return dict(json.loads(self._execute(progress, title, expects_output=True)))
+        return dict(json.loads(self._execute(progress, expects_output=True)))
 
     def run_report(self, progress: bool | None = False) -> tuple[dict[str, Any], CommandError | None]:
         """Run a command that prints a report. If some subsets are unreadable, return the error with it."""
         try:
-            return dict(json.loads(self._execute(progress, None, expects_output=True, stacklevel=5))), None
+            return dict(json.loads(self._execute(progress, expects_output=True, stacklevel=5))), None
         except CommandError as error:
             document = json.loads(self._output_before_error or "{}")
             if not document.get("unreadable"):
@@ -99,11 +99,11 @@ class Command:
 
     def run_silent(self) -> None:
         """Run a command that prints only errors."""
-        self._execute(False, None, expects_output=False)
+        self._execute(False, expects_output=False)
 
-    def _execute(self, progress: bool | None, title: str | None, expects_output: bool, stacklevel: int = 4) -> str:
+    def _execute(self, progress: bool | None, expects_output: bool, stacklevel: int = 4) -> str:
         arguments = [*self._name.split(), *self._options, *(["--", *self._operands] if self._operands else [])]
-        with progress_bar(title or self._name, progress) as update:
+        with progress_bar(self._name, progress) as update:
             result = _program.run(
                 arguments, lambda fraction, step: update(fraction, self._hide_paths(step)), self._temporary
             )

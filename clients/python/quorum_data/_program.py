@@ -15,7 +15,7 @@ from ._progress import ProgressCallback
 
 _BUNDLED = Path(__file__).parent / "_native" / "bin" / "quorum"
 # Their functions have a parameter for each option, so the program's messages name those.
-_COMMANDS_WITH_PARAMETERS = {"measure", "evaluate", "init", "mapreduce"}
+_COMMANDS_WITH_PARAMETERS = {"measure", "clean", "evaluate", "init", "mapreduce"}
 _PROGRESS_LINE = re.compile(r"progress (\d[\d.e-]*) ?(.*)")
 _SECONDS_TO_STOP = 3
 
