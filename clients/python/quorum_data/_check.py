@@ -34,8 +34,8 @@ class CheckResult(Generic[FrameT]):
         cause: The check whose warning or failure this one only repeats, if any.
         values: The measured values, as in the JSON report.
         examples: The few examples that the report shows.
-        findings: The single faults, each with its `column`, `splits`, `kind` and `size`, whether it is `accepted`, and
-            otherwise the line to `accept` it with.
+        findings: The single faults, each with its `column`, `splits`, `kind`, `size` and own `values`, whether it is
+            `accepted`, and otherwise the line to `accept` it with.
         not_searched: What a search left out, each with its `subject`, its `cause` and the number of `rows`.
 
     Example:
