@@ -92,7 +92,7 @@ import Testing
     @Test func onlyDeclaredEndpointsAndPagesAreRouted() async throws {
         let api = try await DeclaredAPI()
         let paths =
-            PageController.pages.keys + FormerPage.all.map(\.path)
+            Array(PageController.pages.keys)
             + [PageController.projectPagePath, PageController.filesPath, PageController.passwordPath]
         let pages = paths.map { "GET \(RouterPath($0))" }
         let declared = api.endpoints.map { "\($0.method) \(RouterPath($0.path))" }

@@ -26,7 +26,6 @@ struct PageController: Sendable {
 
     func addRoutes(to router: Router<BaseRequestContext>) {
         for (path, name) in Self.pages { router.get(RouterPath(path), use: page(name)) }
-        for former in FormerPage.all { router.get(RouterPath(former.path), use: redirect(from: former)) }
         router.get(RouterPath(Self.projectPagePath), use: projectPage)
         router.get(RouterPath(Self.filesPath), use: file)
         router.get(RouterPath(Self.passwordPath)) { _, _ in Response.redirect(to: "/account#password", type: .normal) }
@@ -34,15 +33,6 @@ struct PageController: Sendable {
 
     private func page(_ name: String) -> @Sendable (Request, BaseRequestContext) async throws -> Response {
         { request, _ in try await serve(name, to: request) }
-    }
-
-    private func redirect(from former: FormerPage) -> @Sendable (Request, BaseRequestContext) async throws -> Response {
-        { request, context in
-            guard files != nil, let project = Int64(try context.pathParameter("project")) else {
-                throw DomainError.notFound("There is nothing at this address.")
-            }
-            return .redirect(to: former.address(inProject: project, query: request.uri.query), type: .found)
-        }
     }
 
     private func projectPage(_ request: Request, _ context: BaseRequestContext) async throws -> Response {

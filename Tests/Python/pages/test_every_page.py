@@ -74,7 +74,7 @@ SCENES = {
     "review-one-by-one": ("lead", "/projects/{topics}/tasks#review", "dialog .answer-input"),
     "review-similar": ("rae", "/projects/{topics}/review?show=similar&group=1", ".member"),
     "review-no-similar": ("rae", "/projects/{speech}/review?show=similar", ".empty button"),
-    "spot-checks-checking": ("rae", "/projects/{topics}/spot-checks?check=1", ".said"),
+    "spot-checks-checking": ("rae", "/projects/{topics}/review?show=spot-checks&check=1", ".said"),
     "flags": ("rae", "/projects/{speech}/review?show=flags&flag=2", "canvas"),
     "quality": ("lead", "/projects/{topics}/quality", "table"),
     "model-none": ("lead", "/projects/{empty}/model", "#connect form"),

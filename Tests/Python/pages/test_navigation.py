@@ -1,7 +1,7 @@
 """The frame of a project, the manual, and the ways through a team's work."""
 
 import re
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
@@ -12,19 +12,6 @@ from support.form_pages import check_look
 from support.forms import FormTeam, choice
 from support.server import PASSWORD
 
-FORMER_ADDRESSES = {
-    "/adjudicate/{}": "review?show=contested",
-    "/projects/{}/flags": "review?show=flags",
-    "/groups/{}": "review?show=similar",
-    "/projects/{}/spot-checks": "review?show=spot-checks",
-    "/projects/{}/download": "export",
-    "/projects/{}/versions": "export",
-    "/projects/{}/report": "export?show=report",
-    "/storage/{}": "sources#storage",
-    "/projects/{}/labels?question=safe": "settings?question=safe#labels",
-    "/projects/{}/allocations": "people#allocations",
-    "/projects/{}/evaluation": "model#compare",
-}
 
 
 def test_team_matters_show_once_there_is_a_team(site, new_page):
@@ -60,18 +47,14 @@ def test_a_lead_of_a_text_project_has_ten_pages(site, new_page):
     assert {urlsplit(address).path for address in pages} == expected
 
 
-def test_each_former_address_leads_to_its_new_place(site, new_page):
+def test_an_anchor_opens_its_folded_section(site, new_page):
     team = Team(site, ["ann", "bob"], 2)
     page = new_page(site.base)
-    log_in(page, "lead", team.path)
-    for former, present in FORMER_ADDRESSES.items():
-        page.goto(former.format(team.project["id"]))
-        expect(page.get_by_role("heading", level=1)).to_be_visible()
-        actual, expected = urlsplit(page.url), urlsplit(f"{team.path}/{present}")
-        assert (actual.path, actual.fragment) == (expected.path, expected.fragment), former
-        assert parse_qs(expected.query).items() <= parse_qs(actual.query).items(), former
-        if expected.fragment:
-            expect(page.locator(f"details#{expected.fragment}[open] > summary")).to_be_in_viewport()
+    log_in(page, "lead", "/healthz")
+    anchors = {"sources": "storage", "settings": "labels", "people": "allocations", "model": "compare"}
+    for name, anchor in anchors.items():
+        page.goto(f"{team.path}/{name}#{anchor}")
+        expect(page.locator(f"details#{anchor}[open] > summary")).to_be_in_viewport()
 
 
 def test_a_folded_section_asks_for_nothing_until_it_is_opened(site, new_page):
