@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, sync_playwright
 
 from common import QUORUM
 from labeling import Server
-from pages import ACCOUNT, BASE, build
+from pages import ACCOUNT, BASE, build, bundled_pages
 
 NETWORK = {"offline": False, "latency": 100, "downloadThroughput": -1, "uploadThroughput": -1}
 FIGURES = """() => {
@@ -37,8 +37,8 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=7)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as name, sync_playwright() as playwright:
-        build(Path(name), 1000, options.program)
-        with Server(Path(name), [], options.program):
+        build(Path(name, "data"), 1000, options.program)
+        with Server(Path(name, "data"), bundled_pages(Path(name)), options.program):
             browser = playwright.chromium.launch(executable_path="/usr/bin/chromium")
             visits = [visit(browser) for _ in range(options.rounds)]
     for figure in visits[0]:

@@ -6,6 +6,7 @@ A page counts as loaded when each address that it requests has been answered onc
 import argparse
 import json
 import statistics
+import subprocess
 import tempfile
 import time
 import urllib.parse
@@ -17,7 +18,7 @@ from typing import Any
 from playwright.sync_api import Browser, Request, sync_playwright
 
 import pages_data
-from common import QUORUM, report, require_binary
+from common import QUORUM, ROOT, report, require_binary
 from labeling import PORT, Server
 
 BASE = f"http://127.0.0.1:{PORT}"
@@ -52,6 +53,12 @@ def call(path: str, token: str = "", body: object = None) -> Any:
     data = None if body is None else json.dumps(body).encode()
     with urllib.request.urlopen(urllib.request.Request(f"{BASE}/api/v1{path}", data, headers), timeout=120) as response:
         return json.load(response)
+
+
+def bundled_pages(parent: Path) -> list[str]:
+    """Bundles the pages as for the wheel, and returns the options with which a server serves them."""
+    subprocess.run([ROOT / "scripts/bundle-pages.sh", parent / "pages"], check=True)
+    return ["--static", str(parent / "pages")]
 
 
 def build(folder: Path, tasks: int, program: Path = QUORUM) -> None:
@@ -135,7 +142,7 @@ def main() -> None:
         folder = options.data or Path(temporary) / "data"
         if not folder.exists():
             build(folder, options.tasks)
-        with Server(folder, []):
+        with Server(folder, bundled_pages(Path(temporary))):
             token = call("/session", body=ACCOUNT)["token"]
             size = f"{sum(call('/projects/1/task-search/counts', token)['counts'].values()):,} tasks"
             if options.only != "searches":

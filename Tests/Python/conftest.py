@@ -14,6 +14,7 @@ from support.browser import PATIENCE, pace_repeated_keys
 from support.browser_contexts import ContextPool
 from support.crew import running_crew
 from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
+from support.page_bundle import STATIC
 from support.postgres import postgres_database
 from support.program import REPOSITORY
 from support.run_size import IS_WHOLE
@@ -88,6 +89,13 @@ def pytest_collection_finish():
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
     with running_site(tmp_path_factory.mktemp("site") / "data") as running:
+        yield running
+
+
+@pytest.fixture(scope="module")
+def unbundled_site(tmp_path_factory):
+    """Serves the pages' sources, so that a test can import a single module."""
+    with running_site(tmp_path_factory.mktemp("site") / "data", ["--static", str(STATIC)]) as running:
         yield running
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from . import icu, manylinux
 from .archive import Archive, Package
 from .inputs import Inputs
-from .tools import REPOSITORY, BuildError, run
+from .tools import BuildError, run
 
 # The program opens these with dlopen, as it does FFmpeg, PDFium and its own libraries, so ldd does not list them.
 LOADED_ON_DEMAND = ["libarchive.so.13", "libcld2.so.0", "libexpat.so.1", "libpq.so.5", "libsoxr.so.0"]
@@ -47,7 +47,7 @@ def assemble(inputs: Inputs, archive: Archive, folder: Path) -> dict[str, Librar
     for file in lib.iterdir():
         _set_search_path(file, "$ORIGIN")
 
-    shutil.copytree(REPOSITORY / "static", share / "static")
+    run("scripts/bundle-pages.sh", share / "static")
     for data in [*inputs.speech_model.glob("*.onnx"), *inputs.whisper_vocabulary.glob("*.tiktoken")]:
         shutil.copy(data, share)
     return libraries

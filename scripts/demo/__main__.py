@@ -5,6 +5,7 @@ import os
 import secrets
 import shutil
 import signal
+import subprocess
 import sys
 import threading
 from pathlib import Path
@@ -51,6 +52,9 @@ def main() -> int:
     for number in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM):
         signal.signal(number, raise_stop)
     folder = empty_folder(Path.cwd() / "quorum-demo")
+    pages = folder / "pages"
+    if subprocess.run([ROOT / "scripts/bundle-pages.sh", pages], check=False).returncode != 0:
+        return 1
     program = Path(os.environ.get("QUORUM_BIN", ROOT / ".build/debug/quorum"))
     stages = Stages(workflow.STAGES)
     passwords = {"lead": secrets.token_urlsafe(9), "annotator": secrets.token_urlsafe(9)}
@@ -59,7 +63,7 @@ def main() -> int:
 
     def start() -> Server:
         nonlocal server
-        server = Server(program, folder / "data", folder / "server.log")
+        server = Server(program, folder / "data", pages, folder / "server.log")
         return server
 
     try:

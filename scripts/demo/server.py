@@ -29,9 +29,10 @@ def free_port(first: int = 8080) -> int:
 class Server:
     """Runs until `stop`; what it logs goes to a file."""
 
-    def __init__(self, program: Path, data: Path, log: Path):
+    def __init__(self, program: Path, data: Path, pages: Path, log: Path):
         port = free_port()
         command = [str(program), "serve", "--data", str(data), "--port", str(port), "--private-models"]
+        command += ["--static", str(pages)]
         self.address = f"http://127.0.0.1:{port}"
         self.data = data
         self.log = log

@@ -4,9 +4,10 @@ import { byId, element } from "./dom.js";
 import { setTitle } from "./frame/header.js";
 import { Session } from "./frame/session.js";
 import { t } from "./i18n/messages.js";
+import { staticURL } from "./static-url.js";
 import { showMarkdown } from "./ui/markdown.js";
 
-const folder = new URL("../manual/", import.meta.url).href;
+const folder = staticURL("manual/").href;
 const { api, notice } = await Session.open();
 const requested = new URLSearchParams(location.search).get("page")?.match(/^[\w/-]+$/);
 const file = `${folder}${requested ?? "reference/labeling/index"}.md`;

@@ -48,10 +48,10 @@ struct PageController: Sendable {
     /// - Parameter folderName: The snapshot that the address names. A page that was loaded before an upgrade asks for
     ///   one that is gone, and gets today's file which it must not keep.
     private func serve(_ path: String, from folderName: String? = nil, to request: Request) async throws -> Response {
-        guard let snapshot = try await files?.snapshot(checking: folderName == nil),
-            let file = try await files?.file(at: path, in: snapshot)
+        guard let snapshot = try await files?.snapshot(checking: folderName == nil), let content = snapshot.files[path]
         else { throw DomainError.notFound("There is nothing at this address.") }
-        let gzipped = request.acceptsGzip ? file.gzipped : nil
+        var gzipped: [UInt8]?
+        if request.acceptsGzip { gzipped = try await files?.gzippedFile(at: path, in: snapshot) }
         let tag = EntityTag(snapshot.hash + (gzipped == nil ? "" : "-gzip"))
         var headers: HTTPFields = [
             .eTag: tag.text, .vary: "Accept-Encoding",
@@ -63,6 +63,6 @@ struct PageController: Sendable {
         headers[.contentType] = FileServer.contentType(of: path)
         headers[.contentEncoding] = gzipped == nil ? nil : "gzip"
         return Response(
-            status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: gzipped ?? file.content)))
+            status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: gzipped ?? [UInt8](content))))
     }
 }

@@ -117,8 +117,8 @@ def test_the_pages_align_words_as_the_server_does(site):
         assert [word for slot in slots if (word := max(slot, key=slot.count))] == list(filter(None, voted)), said
 
 
-def test_the_pages_mark_single_characters(site, new_page):
-    page = new_page(site.base)
+def test_the_pages_mark_single_characters(unbundled_site, new_page):
+    page = new_page(unbundled_site.base)
     page.goto("/login")
     marked = page.evaluate("""async (texts) => (await import('/static/js/review/differences.js'))
         .markDisagreements(texts).map((parts) => parts.map((part) => part.outerHTML ?? part).join(""))""",

@@ -28,7 +28,8 @@ def test_a_wrong_password_is_explained_in_the_language_of_the_browser(site, new_
     assert shown in catalogue(locale[:2]).values() and shown not in catalogue("en").values()
 
 
-def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(site, new_page):
+def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(unbundled_site, new_page):
+    site = unbundled_site
     project = site.create_project("Sprachen", kind="classification", labels=["ja", "nein"])
     page = new_page(site.base, locale="de-DE")
     page.expected.append("422")

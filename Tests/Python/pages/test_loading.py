@@ -1,12 +1,8 @@
-"""A page shows its frame at once, loads few files, and shows no control on which a click would be lost."""
-
-import re
-import urllib.request
+"""A page shows its frame at once, and shows no control on which a click would be lost."""
 
 import pytest
 
 from support.browser import log_in
-from support.program import REPOSITORY
 from support.run_size import quick_or_whole
 
 PATHS = ["/", "/new", "/annotate/1", "/check", "/account", "/audit", "/webhooks/1"]
@@ -27,17 +23,3 @@ def test_the_frame_needs_no_script(site, new_page):
     for path in ("/annotate/1", "/projects/1"):
         page.goto(path)
         assert page.locator("#header").evaluate("(bar) => getComputedStyle(bar, '::before').content") == '"Quorum"'
-
-
-def test_every_page_has_one_script_that_imports_nothing(site):
-    def text_at(path: str) -> str:
-        with urllib.request.urlopen(site.base + path) as reply:
-            return reply.read().decode()
-
-    static = REPOSITORY / "static"
-    for page in [*static.glob("*.html"), *static.glob("project/*.html")]:
-        [script] = re.findall(r'<script [^>]*src="([^"]+)"', text_at(f"/static/{page.relative_to(static)}"))
-        # Comments name types with import().
-        code = re.sub(r"(?s)/\*\*.*?\*/", "", text_at(script))
-        assert re.findall(r"(?m)^import .*|(?<![#\w])import\(.*", code) == [], page.name
-    assert "@import" not in text_at("/static/css/common.css")

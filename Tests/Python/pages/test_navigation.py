@@ -13,7 +13,6 @@ from support.forms import FormTeam, choice
 from support.server import PASSWORD
 
 
-
 def test_team_matters_show_once_there_is_a_team(site, new_page):
     team = Team(site, ["ann", "bob"], 4)
     team.answer("ann", "cat")

@@ -56,23 +56,3 @@ def test_files_are_compressed_on_request_and_an_outdated_address_is_not_kept(sit
     assert (headers["Cache-Control"], headers["Vary"]) == ("no-cache", "Accept-Encoding")
     assert gzip.decompress(content) == script
     assert get(site, "/static/js/api.js", "gzip;q=0")[1] == script
-
-
-@pytest.mark.parametrize(("keyword", "is_joined"), [("const", True), ("let", False)])
-def test_modules_run_alike_whether_or_not_they_can_be_joined(site, new_page, keyword, is_joined):
-    before = get(site, "/login")[1]
-    scripts = {
-        f"ui/{keyword}.js": f"export {keyword} own = await Promise.resolve([import.meta.url]);\n",
-        f"{keyword}.js": f'import {{\n  own as other,\n}} from "./ui/{keyword}.js";\n'
-                         f'import * as all from "../js/ui/{keyword}.js";\n'
-                         "const own = 1;\nwindow.result = [own, all.own === other, ...other];\n",
-    }
-    for path, text in scripts.items():
-        (site.data.parent / "static/js" / path).write_text(text)
-    wait_for(lambda: get(site, "/login")[1] != before, "the server to notice the change")
-    address = f"/static/joined/js/{keyword}.js"
-    assert (b"window.result" in get(site, address)[1]) == is_joined
-    page = new_page(site.base)
-    page.goto("/healthz")
-    result = page.evaluate("(address) => import(address).then(() => window.result)", address)
-    assert result == [1, True, f"{site.base}/static/js/ui/{keyword}.js"]

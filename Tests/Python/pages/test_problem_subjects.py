@@ -48,8 +48,8 @@ def reports(tmp_path_factory):
 
 
 @pytest.mark.parametrize("language", ["en", "de", "ar"])
-def test_every_problem_names_its_subject_in_the_language_of_the_reader(language, reports, site, new_page):
-    page = new_page(site.base, locale=language)
+def test_every_problem_names_its_subject_in_the_language_of_the_reader(language, reports, unbundled_site, new_page):
+    page = new_page(unbundled_site.base, locale=language)
     log_in(page, "lead", "/check")
     faults = []
     for case, report in reports:

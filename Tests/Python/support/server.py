@@ -15,6 +15,7 @@ from collections import Counter
 from contextlib import closing
 from pathlib import Path
 
+from support.page_bundle import pages_environment
 from support.program import REPOSITORY, quorum_binary
 
 PASSWORD = "correct horse battery staple"
@@ -75,7 +76,7 @@ class Server:
         self.from_template = from_template
         self.data = data
         self.options = options or []
-        self.environment = os.environ | (environment or {})
+        self.environment = os.environ | pages_environment() | (environment or {})
         reservation = reserve_port()
         weakref.finalize(self, reservation.close)
         self.port = reservation.getsockname()[1]

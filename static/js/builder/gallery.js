@@ -5,6 +5,7 @@ import { actionButton, element, svgElement } from "../dom.js";
 import { holdsFiles } from "../fields/values.js";
 import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
+import { staticURL } from "../static-url.js";
 
 export const TEMPLATES = {
   classify: ["classify-text", "moderate", "entailment", "intent-slots", "check-caption"],
@@ -21,7 +22,7 @@ export function galleryItems(onChoose) {
   const item = (/** @type {string} */ template) => {
     const name = element("strong", {}, t(`gallery.name.${template}`));
     const text = element("span", { class: "muted" }, t(`gallery.text.${template}`));
-    const href = new URL(`../../gallery/pictures.svg#${template}`, import.meta.url);
+    const href = staticURL(`gallery/pictures.svg#${template}`);
     const picture = svgElement("svg", { viewBox: "0 0 200 72", "aria-hidden": "true" }, svgElement("use", { href }));
     return element("li", {}, actionButton(null, [picture, name, " ", text], () => onChoose(template), { value: template }));
   };
@@ -58,7 +59,7 @@ function translate(plan, texts) {
 
 /** @param {string} name */
 async function load(name) {
-  const response = await fetch(new URL(`../../gallery/${name}`, import.meta.url)).catch(() => null);
+  const response = await fetch(staticURL(`gallery/${name}`)).catch(() => null);
   if (!response?.ok) throw new Error(UNREACHABLE);
   const content = await response.blob();
   return new File([content], name, { type: content.type });

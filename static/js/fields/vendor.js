@@ -1,4 +1,5 @@
 import { element } from "../dom.js";
+import { staticURL } from "../static-url.js";
 
 /** @type {Map<string, Promise<unknown>>} */
 const loads = new Map();
@@ -10,7 +11,7 @@ const loads = new Map();
  */
 export function loadVendored(path) {
   const loading = loads.get(path) ?? new Promise((resolve, reject) => {
-    const url = new URL(`../../vendor/${path}`, import.meta.url);
+    const url = staticURL(`vendor/${path}`);
     const on = { load: resolve, error: reject };
     const isStyle = path.endsWith(".css");
     document.head.append(isStyle ? element("link", { rel: "stylesheet", href: url, on }) : element("script", { src: url, on }));

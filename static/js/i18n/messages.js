@@ -2,6 +2,7 @@
 // `{{name}}` is a placeholder, and a message that depends on `count` has a key for each plural form, such as `_one`.
 // Importing this module also translates the static text of the page.
 
+import { staticURL } from "../static-url.js";
 import { direction, isolate, language, locale } from "./language.js";
 
 const PLACEHOLDER = /\{\{(\w+)\}\}/;
@@ -51,7 +52,7 @@ function display(value) {
 }
 
 export async function loadCatalogue(name) {
-  return (await fetch(new URL(`../../locales/${name}.json`, import.meta.url))).json();
+  return (await fetch(staticURL(`locales/${name}.json`))).json();
 }
 
 /** Fills in the message that `data-t` names as an element's text, and `data-t-title` and the like as attributes. */

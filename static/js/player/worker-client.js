@@ -1,4 +1,5 @@
 import { t } from "../i18n/messages.js";
+import { staticURL } from "../static-url.js";
 
 const pending = new Map();
 let worker = null;
@@ -13,7 +14,7 @@ export function runInWorker(operation, request) {
 }
 
 function startWorker() {
-  const started = new Worker(new URL("worker/worker.js", import.meta.url), { type: "module" });
+  const started = new Worker(staticURL("js/player/worker/worker.js"), { type: "module" });
   started.addEventListener("message", ({ data: { id, result, error } }) => {
     if (error === undefined) pending.get(id).resolve(result);
     else pending.get(id).reject(new Error(t("player.unreadable"), { cause: error }));
