@@ -3,7 +3,7 @@ import { t } from "./i18n/messages.js";
 
 /** An error response from the server, or a network failure. */
 export class APIError extends Error {
-  /** The HTTP status, or 0 if there was no response. */
+  /** The HTTP status, or 0 if Quorum did not respond. */
   status;
   /** The invalid field of the request, if the server named one. */
   field;
@@ -185,11 +185,17 @@ async function textOf(response) {
   }
 }
 
+/**
+ * Parses the body of a successful response. A body that is not JSON comes from something between the page and Quorum,
+ * such as a network's login page, so the request has not succeeded.
+ *
+ * @param {string} text
+ */
 function parse(text) {
   try {
     return text ? JSON.parse(text) : null;
   } catch {
-    return null;
+    throw new APIError(0, t("api.not-json"));
   }
 }
 
@@ -200,7 +206,12 @@ function effectiveStatus(status, challenge) {
 
 /** Converts an error response (RFC 9457) into an `APIError`. */
 function parseProblem(status, text) {
-  const body = parse(text);
+  let body = null;
+  try {
+    body = JSON.parse(text);
+  } catch {
+    // A proxy's error is an HTML page, so only its status is reported.
+  }
   // The server's own limits come with a detail.
   if (status === 413 && !body?.detail) return new ProxyLimitError();
   const detail = body?.detail || t("api.failed", { status });
