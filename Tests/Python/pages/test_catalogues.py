@@ -1,4 +1,7 @@
-"""The catalogues of interface text are complete, and contain nothing that the pages do not use."""
+"""The English catalogues have exactly the texts that are used, and each translation fits its English text.
+
+Texts are translated once for each release, so only `make test-all` reports missing and obsolete translations.
+"""
 
 import json
 import re
@@ -7,11 +10,14 @@ import runpy
 import pytest
 
 from support.program import REPOSITORY
+from support.run_size import IS_WHOLE
 
 STATIC = REPOSITORY / "static"
 # The plural categories of Unicode CLDR.
 PLURAL_FORMS = {"en": {"one", "other"}, "de": {"one", "other"}, "ar": {"zero", "one", "two", "few", "many", "other"}}
+TRANSLATED = sorted(set(PLURAL_FORMS) - {"en"})
 PLACEHOLDER = re.compile(r"\{\{(\w+)\}\}")
+before_a_release = pytest.mark.skipif(not IS_WHOLE, reason="only a release needs every translation")
 
 
 def catalogue(language):
@@ -43,13 +49,19 @@ def page_source():
 
 
 @pytest.mark.parametrize("language", PLURAL_FORMS)
-def test_every_message_is_translated_with_its_placeholders_and_plural_forms(language):
+def test_every_text_has_the_placeholders_of_its_english_text(language):
+    english, translated = catalogue("en"), catalogue(language)
+    for key in translated.keys() & english.keys():
+        assert placeholders(translated[key]) == placeholders(english[key]), key
+        assert all(translated[key].values()), key
+
+
+@pytest.mark.parametrize("language", ["en", *(pytest.param(each, marks=before_a_release) for each in TRANSLATED)])
+def test_every_text_is_translated_with_its_plural_forms_and_none_is_obsolete(language):
     english, translated = catalogue("en"), catalogue(language)
     assert set(translated) == set(english)
     for key, texts in translated.items():
         assert set(texts) == ({None} if None in english[key] else PLURAL_FORMS[language]), key
-        assert placeholders(texts) == placeholders(english[key]), key
-        assert all(texts.values()), key
 
 
 def test_every_key_that_a_page_names_exists(page_source):
@@ -64,11 +76,10 @@ def test_every_message_is_used(page_source):
 
 
 @pytest.mark.parametrize("language", PLURAL_FORMS)
-def test_every_message_of_the_server_is_translated_with_its_arguments_and_without_its_options(language, swift_messages):
-    translated = server_catalogue(language)
-    assert set(translated) <= set(swift_messages), "run scripts/swift_messages.py"
+def test_every_message_of_the_server_has_its_arguments_but_not_its_options(language, swift_messages):
+    translated = server_catalogue("en") | server_catalogue(language)
     for key, arguments in swift_messages.items():
-        text = translated.get(key, key) if language == "en" else translated[key]
+        text = translated.get(key, key)
         used = {int(number) for number in re.findall(r"\{(\d+)\}", text)}
         options = {number for number, source in enumerate(arguments) if source.startswith("option")}
         grammar = {number for number, source in enumerate(arguments) if re.search(r"^plural:|^[^M]* \? \"", source)}
@@ -77,17 +88,42 @@ def test_every_message_of_the_server_is_translated_with_its_arguments_and_withou
         assert options or used | grammar == set(range(len(arguments))), key
 
 
-@pytest.mark.parametrize("language", sorted(set(PLURAL_FORMS) - {"en"}))
-def test_the_wording_of_every_template_is_translated_and_its_labels_stay_distinct(language):
-    translated, wording = json.loads((STATIC / f"locales/gallery/{language}.json").read_text()), set()
-    for path in STATIC.glob("gallery/*.json"):
-        template = json.loads(path.read_text())
+def test_no_english_wording_of_a_server_message_is_obsolete(swift_messages):
+    assert set(server_catalogue("en")) <= set(swift_messages), "run scripts/swift_messages.py"
+
+
+@before_a_release
+@pytest.mark.parametrize("language", TRANSLATED)
+def test_every_message_of_the_server_is_translated_and_none_is_obsolete(language, swift_messages):
+    assert set(server_catalogue(language)) == set(swift_messages), "run scripts/swift_messages.py"
+
+
+def templates():
+    return [json.loads(path.read_text()) for path in STATIC.glob("gallery/*.json")]
+
+
+def gallery_catalogue(language):
+    return json.loads((STATIC / f"locales/gallery/{language}.json").read_text())
+
+
+@pytest.mark.parametrize("language", TRANSLATED)
+def test_the_translated_labels_of_a_template_stay_distinct(language):
+    translated = gallery_catalogue(language)
+    for template in templates():
+        for labels in (question.get("labels", []) for question in template["form"]["questions"]):
+            assert len({translated.get(label, label) for label in labels}) == len(labels), labels
+
+
+@before_a_release
+@pytest.mark.parametrize("language", TRANSLATED)
+def test_the_wording_of_every_template_is_translated_and_none_is_obsolete(language):
+    wording = set()
+    for template in templates():
         wording.add(template["guidelines"])
         for part in template["form"]["fields"] + template["form"]["questions"]:
-            labels, described = part.get("labels", []), part.get("scale_ends", {}) | part.get("label_descriptions", {})
-            wording.update([part["title"], *labels, *described.values()])
-            assert len({translated.get(label) for label in labels}) == len(labels), path
-    assert set(translated) == wording
+            described = part.get("scale_ends", {}) | part.get("label_descriptions", {})
+            wording.update([part["title"], *part.get("labels", []), *described.values()])
+    assert set(gallery_catalogue(language)) == wording
 
 
 def test_the_messages_that_a_page_recognises_are_the_servers(page_source, swift_messages):
@@ -116,7 +152,7 @@ def test_one_thing_has_one_name_and_no_message_names_a_command_line_flag(languag
 def test_arabic_has_one_noun_for_label_and_keeps_the_other_for_tag():
     english, tag = catalogue("en"), r"\b[وبلف]?(ال|ل)?وسو?م(ها)?\b"
     keys = [key for key, forms in catalogue("ar").items() if re.search(tag, " ".join(forms.values()))]
-    assert [key for key in keys if "label" in " ".join(english[key].values()).lower()] == []
+    assert [key for key in keys if "label" in " ".join(english.get(key, {}).values()).lower()] == []
 
 
 def test_the_pages_use_the_words_of_the_field():

@@ -1,16 +1,19 @@
 // Looks up the interface's text in the catalogue of the current language. Catalogues are flat i18next JSON (v4):
 // `{{name}}` is a placeholder, and a message that depends on `count` has a key for each plural form, such as `_one`.
-// Importing this module also translates the static text of the page.
+// A text without a translation is shown in English. Importing this module also translates the page's static text.
 
 import { staticURL } from "../static-url.js";
 import { direction, isolate, language, locale } from "./language.js";
+
+/** @typedef {Record<string, string>} Catalogue */
 
 const PLACEHOLDER = /\{\{(\w+)\}\}/;
 const TRANSLATED_ATTRIBUTES = ["aria-label", "placeholder", "title", "label"];
 
 const plurals = new Intl.PluralRules(locale);
+const englishPlurals = new Intl.PluralRules("en");
 const numbers = new Intl.NumberFormat(locale);
-const messages = await loadCatalogue(language);
+const { english, translated } = await loadCatalogues("locales");
 
 document.documentElement.lang = language;
 document.documentElement.dir = direction;
@@ -34,16 +37,24 @@ export function tNodes(key, values = {}) {
     .map((part, index) => (index % 2 === 0 ? part : display(values[part])));
 }
 
-/** Whether the catalogue has this key. Use it for names that a newer server may add. */
+/** Whether the English catalogue has this key. Use it for names that a newer server may add. */
 export function hasMessage(key) {
-  return key in messages;
+  return key in english;
 }
 
 function template(key, count) {
-  const plural = typeof count === "number" ? (messages[`${key}_${plurals.select(count)}`] ?? null) : null;
-  const message = plural ?? messages[key];
-  if (message === undefined) console.error(`The catalogue "${language}" has no message "${key}".`);
-  return message ?? key;
+  const original = lookUp(english, englishPlurals, key, count);
+  if (original === undefined) {
+    console.error(`The English catalogue has no message "${key}".`);
+    return key;
+  }
+  return lookUp(translated, plurals, key, count) ?? original;
+}
+
+/** @type {(catalogue: Catalogue, rules: Intl.PluralRules, key: string, count: unknown) => string | undefined} */
+function lookUp(catalogue, rules, key, count) {
+  const plural = typeof count === "number" ? catalogue[`${key}_${rules.select(count)}`] : undefined;
+  return plural ?? catalogue[key];
 }
 
 function display(value) {
@@ -51,8 +62,18 @@ function display(value) {
   return typeof value === "string" ? isolate(value) : value;
 }
 
-export async function loadCatalogue(name) {
-  return (await fetch(staticURL(`locales/${name}.json`))).json();
+/**
+ * Loads the English catalogue of a folder, and that of the current language. On an English page they are the same.
+ *
+ * @param {string} folder
+ * @returns {Promise<{english: Catalogue, translated: Catalogue}>}
+ */
+export async function loadCatalogues(folder) {
+  const load = async (/** @type {string} */ tag) => (await fetch(staticURL(`${folder}/${tag}.json`))).json();
+  const loadingEnglish = load("en");
+  const loadingTranslated = language === "en" ? loadingEnglish : load(language);
+  const [english, translated] = await Promise.all([loadingEnglish, loadingTranslated]);
+  return { english, translated };
 }
 
 /** Fills in the message that `data-t` names as an element's text, and `data-t-title` and the like as attributes. */

@@ -1,9 +1,8 @@
 // The server translates its own messages. This is for those that a page finds in a file, or has to recognise.
 
-import { language } from "./language.js";
-import { loadCatalogue } from "./messages.js";
+import { loadCatalogues } from "./messages.js";
 
-const templates = await loadCatalogue(`messages/${language}`);
+const { english, translated } = await loadCatalogues("locales/messages");
 
 /** @param {string} id that of a message without arguments, which is its English text */
 export function serverMessage(id) {
@@ -17,6 +16,16 @@ export function serverMessage(id) {
  * @returns {string | undefined}
  */
 export function serverTemplate(id) {
+  return templateIn(translated, id) ?? templateIn(english, id);
+}
+
+/** @type {(id: string) => boolean} whether the catalogue of the current language has the message */
+export function isTranslated(id) {
+  return templateIn(translated, id) !== undefined;
+}
+
+/** @type {(templates: Record<string, string>, id: string) => string | undefined} */
+function templateIn(templates, id) {
   if (Object.hasOwn(templates, id)) return templates[id];
   // A sentence loses its period when it becomes a clause of another.
   return /\p{L}/u.test(id) && Object.hasOwn(templates, `${id}.`) ? templates[`${id}.`].replace(/\.$/, "") : undefined;

@@ -3,7 +3,7 @@
 import { element } from "../dom.js";
 import { formatFigure } from "./format.js";
 import { direction, language } from "./language.js";
-import { serverTemplate } from "./server-messages.js";
+import { isTranslated, serverTemplate } from "./server-messages.js";
 
 /**
  * @typedef {{text: string, message?: string}} Sentence the reports of earlier releases have only the English text
@@ -48,7 +48,7 @@ function parse(stored) {
 }
 
 /**
- * Returns a message as children for `element`. A message without a template stays in English.
+ * Returns a message as children for `element`. A message without a translation stays in English.
  *
  * @param {unknown[]} parts wording and arguments in turn
  * @param {boolean} startsSentence
@@ -65,7 +65,7 @@ function worded(parts, startsSentence) {
     const wording = onlyJoins ? String(part).replace(/[,;]/g, (mark) => SEPARATORS[mark] ?? mark) : String(part);
     return startsSentence && index === 0 ? wording.charAt(0).toUpperCase() + wording.slice(1) : wording;
   });
-  return template === undefined && !onlyJoins && language !== "en" ? element("span", ENGLISH, children) : children;
+  return !isTranslated(id) && !onlyJoins && language !== "en" ? element("span", ENGLISH, children) : children;
 }
 
 /**
