@@ -11,11 +11,6 @@ public struct ChunkInput: Sendable, Hashable {
     /// Where to cut a recording.
     public let cutting: Cutting
 
-    /// A file that is cut at its pauses.
-    public init(path: String, name: String? = nil, kind: MediaKind? = nil) {
-        self.init(path: path, name: name, kind: kind, cutting: .pauses)
-    }
-
     public init(path: String, name: String? = nil, kind: MediaKind? = nil, cutting: Cutting = .pauses) {
         self.path = path
         self.name = name ?? URL(fileURLWithPath: path).lastPathComponent

@@ -13,7 +13,7 @@ import Testing
         Rows.table(["text": texts, "speaker": speakers])
     }
 
-    private func input(speaker: ColumnRoles.Role.Choice = .given) -> MeasureInput {
+    private func input(speaker: ColumnRoles.Role.Choice = .given) -> Dataset {
         // Row 0 is also in test, row 1 nearly so, and row 2 shares a speaker with test. Rows 2 and 3 have the same
         // text, and rows 4 and 5 are identical.
         let train = table(
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test func keepsASplitWhole() throws {
-        #expect(throws: MeasureError.self) { try CleanPlan(input(), keeping: ["test"]) }
+        #expect(throws: DatasetError.self) { try CleanPlan(input(), keeping: ["test"]) }
         let plan = try CleanPlan(input(), options: CleanOptions(keptSplits: ["test"], maxLoss: 1))
         #expect(plan.rows[1].map(\.row) == [0, 1, 2, 3] && plan.rows[1].allSatisfy { $0.split == 1 })
         #expect(plan.rows[0].map(\.row) == [3, 4])
@@ -49,12 +49,12 @@ import Testing
 
     @Test(arguments: [["tset"], ["train", "test"]])
     func rejectsInvalidSplitsToKeep(splits: [String]) {
-        #expect(throws: MeasureError.self) { try CleanPlan(input(), keeping: splits) }
+        #expect(throws: DatasetError.self) { try CleanPlan(input(), keeping: splits) }
     }
 
     @Test func refusesToEmptyASplit() {
         let rows = table([sentence(0)], ["a"])
-        let error = #expect(throws: MeasureError.self) {
+        let error = #expect(throws: DatasetError.self) {
             try CleanPlan(Rows.input(["train": rows, "test": rows]), keeping: ["test"])
         }
         #expect(error?.code == "nothing_left")

@@ -15,7 +15,7 @@ import Testing
             "text": rows.map { "number \($0.task * 7919) is the text of this task" },
             "label": rows.map { $0.task % 3 == 0 ? "good" : "bad" },
         ])
-        let votes = MeasureInput.Votes(table: table, origin: "the file")
+        let votes = Dataset.Votes(table: table, origin: "the file")
         for (votes, verdict) in [(votes, Verdict.skipped), (nil, .warn)] {
             let report = Measures.run(Rows.input(["data": table], roles: roles, votes: votes))
             #expect(report[check: "leakage.order"]?.verdict == verdict)

@@ -13,11 +13,11 @@ import Testing
     }
 
     private func pair(_ train: [[String]], _ test: [[String]], reference: [[String]]? = nil) -> Report {
-        func split(_ name: String, _ texts: [[String]]) -> MeasureInput.Split {
-            MeasureInput.Split(name: name, table: Rows.table(["text": texts.map { $0.joined(separator: " ") }]))
+        func split(_ name: String, _ texts: [[String]]) -> Dataset.Split {
+            Dataset.Split(name: name, table: Rows.table(["text": texts.map { $0.joined(separator: " ") }]))
         }
         return Measures.run(
-            MeasureInput(
+            Dataset(
                 splits: [split("train", train), split("test", test)], roles: roles,
                 reference: reference.map { split("reference", $0) }),
             settings: MeasureSettings(checks: ["leakage.ngram"], threads: 2))

@@ -91,7 +91,7 @@ import Testing
     @Test func transcriptsWithoutTheirRecordingsAreNotCleaned() {
         let roles = ColumnRoles(text: ColumnRoles.Role("text"), textIsAnswer: true)
         let input = Rows.input(["data": Rows.table(["text": ["yes", "no", "yes"]])], roles: roles)
-        #expect(throws: MeasureError.self) { try CleanPlan(input) }
+        #expect(throws: DatasetError.self) { try CleanPlan(input) }
     }
 
     @Test func everyThresholdBelongsToACheck() {

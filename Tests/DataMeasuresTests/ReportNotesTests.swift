@@ -13,7 +13,7 @@ import Testing
     private func report(_ splits: KeyValuePairs<String, Table>, notes: [String] = [], label: String? = nil) -> Report {
         let input = Rows.input(splits)
         return Measures.run(
-            MeasureInput(
+            Dataset(
                 splits: input.splits,
                 roles: ColumnRoles(label: label.map { ColumnRoles.Role($0, .byName) }, id: ColumnRoles.Role("key")),
                 notes: notes))

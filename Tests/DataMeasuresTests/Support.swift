@@ -15,10 +15,10 @@ enum Rows {
     }
 
     static func input(
-        _ splits: KeyValuePairs<String, Table>, roles: ColumnRoles = ColumnRoles(), votes: MeasureInput.Votes? = nil
-    ) -> MeasureInput {
-        MeasureInput(
-            splits: splits.map { MeasureInput.Split(name: $0, table: $1) }, votes: votes, roles: roles)
+        _ splits: KeyValuePairs<String, Table>, roles: ColumnRoles = ColumnRoles(), votes: Dataset.Votes? = nil
+    ) -> Dataset {
+        Dataset(
+            splits: splits.map { Dataset.Split(name: $0, table: $1) }, votes: votes, roles: roles)
     }
 
     /// The same rows in another order.

@@ -1,3 +1,4 @@
+import Consensus
 import QuorumCore
 import Testing
 
@@ -8,7 +9,8 @@ import Testing
     private func canonical(
         _ kind: TaskKind, _ answer: String, of text: String? = nil, scale: RatingScale? = nil
     ) throws(AnswerError) -> String {
-        try AnswerSchema(kind: kind, labels: labels, scale: scale).canonical(answer, of: text)
+        let question = QuestionSettings(kind: kind, labels: labels, scale: scale).question
+        return try question.canonical(answer, in: AnswerContext(text: text))
     }
 
     @Test func equalAnswersHaveOneForm() throws {

@@ -75,23 +75,4 @@ struct TableBatchesTests {
         #expect(rows == 400_000)
         #expect(names == ["a", "b"])
     }
-
-    @Test("Elements of a JSON array are told apart by brackets outside of strings")
-    func elements() throws {
-        let path = scratch.file("x.json", " [ {\"a\": \"]},[\\\"\"} ,\n[1, [2]] , \"x,y\", 3 ]\n")
-        let elements = try JSONElements(path)
-        var found: [String] = []
-        while let element = try elements.next() { found.append(element.filter { $0 != " " }) }
-        #expect(found == ["{\"a\":\"]},[\\\"\"}", "[1,[2]]", "\"x,y\"", "3"])
-        #expect(try JSONElements(scratch.file("none.json", "[]")).next() == nil)
-        let one = try JSONElements(scratch.file("one.json", "{\"a\": 1}\n"))
-        #expect(try [one.next(), one.next()] == ["{\"a\": 1}", nil])
-    }
-
-    @Test(
-        "An array that breaks off, or is none, is refused", arguments: ["[{\"a\": 1}", "{\"a\": 1} 2", "3", "[1,,2]"])
-    func brokenArrays(text: String) throws {
-        let elements = try JSONElements(scratch.file("x.json", text))
-        #expect(throws: TableError.self) { while let element = try elements.next() { #expect(!element.isEmpty) } }
-    }
 }

@@ -8,7 +8,7 @@ public import DatasetReader
 public struct AudioFileReader: AudioReading {
     public init() {}
 
-    public func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+    public func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(DatasetError) {
         let (source, name): (SampleReader.Location, String) =
             switch recording {
             case .file(let path): (.file(path), path)
@@ -20,7 +20,7 @@ public struct AudioFileReader: AudioReading {
                 body(AudioBlock(samples: samples, channels: channels, rate: rate))
             }
         } catch {
-            throw MeasureError(error.code.rawValue, error.path, error.reason)
+            throw DatasetError(error.code.rawValue, error.path, error.reason)
         }
     }
 }

@@ -28,7 +28,7 @@ package struct EvaluatedVersion {
     }
 
     package func evaluate(
-        _ predictions: [ModelPredictions], on input: MeasureInput, options: EvaluationOptions, settings: MeasureSettings
+        _ predictions: [ModelPredictions], on input: Dataset, options: EvaluationOptions, settings: MeasureSettings
     ) throws -> Evaluation {
         var options = options
         options.testOrigin = input.testOrigin

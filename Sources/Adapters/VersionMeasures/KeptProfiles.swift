@@ -40,7 +40,7 @@ final class KeptProfiles: ProfileKeeping {
         }
     }
 
-    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(DatasetError) {
         try recordings.read(recording, body)
     }
 

@@ -72,7 +72,7 @@ package struct MeasuringGate: ExportGate {
         do {
             let copies = try await ScratchFolder.copyingFields(of: table, from: media)
             defer { copies?.remove() }
-            let input = MeasureInput(table, media: recordings.folder, copies: copies?.path)
+            let input = Dataset(table, media: recordings.folder, copies: copies?.path)
             result = try await withTaskCancellationHandler {
                 try await withTaskExecutorPreference(BlockingIOExecutor()) {
                     try runChecks(
@@ -99,7 +99,7 @@ package struct MeasuringGate: ExportGate {
     }
 
     private func runChecks(
-        on input: MeasureInput, without needless: Set<String>, recordings: StoredRecordings, profiles: KeptProfiles,
+        on input: Dataset, without needless: Set<String>, recordings: StoredRecordings, profiles: KeptProfiles,
         accepting accepted: [AcceptedProblem]
     ) throws
         -> GateResult

@@ -60,7 +60,7 @@ package final class StoredRecordings: AudioReading {
         if let error { throw error }
     }
 
-    package func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+    package func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(DatasetError) {
         guard case .file(let path) = recording, let key = key(of: path) else {
             return try AudioFileReader().read(recording, body)
         }
@@ -70,13 +70,13 @@ package final class StoredRecordings: AudioReading {
             try ChunkReader().read(content, body)
         } catch {
             state.withLock { state in
-                if error is MeasureError || (error as? MediaError)?.code == .missing {
+                if error is DatasetError || (error as? MediaError)?.code == .missing {
                     state.unreadable.append(path)
                 } else if state.storageError == nil {
                     state.storageError = error
                 }
             }
-            throw MeasureError("unreadable", path, "\(error)")
+            throw DatasetError("unreadable", path, "\(error)")
         }
     }
 
@@ -111,7 +111,7 @@ private struct ChunkReader: AudioReading {
     /// Short enough to stay in the processor's cache while it is measured.
     private static let blockLength = 1 << 14
 
-    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(MeasureError) {
+    func read(_ recording: Recording, _ body: (AudioBlock) -> Void) throws(DatasetError) {
         guard let waveform = Self.decodeWhole(recording) else { return try AudioFileReader().read(recording, body) }
         for start in stride(from: 0, to: waveform.samples.count, by: Self.blockLength) {
             let samples = Array(waveform.samples[start...].prefix(Self.blockLength))

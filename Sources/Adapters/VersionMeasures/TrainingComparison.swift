@@ -17,7 +17,7 @@ package struct TrainingComparison {
         self.question = question
     }
 
-    package func score(on input: MeasureInput, of version: EvaluatedVersion, recordings: StoredRecordings?) throws
+    package func score(on input: Dataset, of version: EvaluatedVersion, recordings: StoredRecordings?) throws
         -> TrainingResult
     {
         var options = EvaluationOptions()

@@ -38,7 +38,7 @@ package struct UploadedEvaluation {
     }
 
     /// Scores the files and the version's models, and writes the result to the folder.
-    package func score(on input: MeasureInput, of version: EvaluatedVersion, recordings: StoredRecordings?) throws {
+    package func score(on input: Dataset, of version: EvaluatedVersion, recordings: StoredRecordings?) throws {
         guard input.splits.contains(where: { $0.name == Split.test.rawValue }) else {
             throw CommandFailure("usage", explanation: "This version has no test split; freeze one that has.")
         }

@@ -1,3 +1,2 @@
-// The types from `Statistics` and `TextSimilarity` that are part of this library's public API.
+// The type from `Statistics` that is part of this library's public API.
 @_exported public import struct Statistics.ProportionInterval
-@_exported public import struct TextSimilarity.SimilarTexts

@@ -43,7 +43,7 @@ struct DataOptions: ParsableArguments {
 
     /// Calls `body` with the only dataset, a decoder if its recordings have to be downloaded, and a version's tasks.
     func withInput(
-        threads: Int, _ body: (MeasureInput, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void
+        threads: Int, _ body: (Dataset, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void
     ) async throws {
         guard let source = try DataSource(self, settings: nil, readsSubsets: false) else {
             return try await frozen.withInput(body)
@@ -52,7 +52,7 @@ struct DataOptions: ParsableArguments {
     }
 
     /// Reads the only dataset.
-    func input(threads: Int, vectorColumn: String? = nil) async throws -> MeasureInput {
+    func input(threads: Int, vectorColumn: String? = nil) async throws -> Dataset {
         guard let source = try DataSource(self, settings: nil, readsSubsets: false, vectorColumn: vectorColumn) else {
             return try await frozen.input()
         }

@@ -28,11 +28,11 @@ struct FrozenVersionOptions: ParsableArguments {
     /// Calls `body` with the version, a decoder if its recordings have to be downloaded, and the task of each row.
     ///
     /// Without the storage's credentials, the recordings are left out and the report says so.
-    func withInput(_ body: (MeasureInput, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void) async throws {
+    func withInput(_ body: (Dataset, StoredRecordings?, _ tasks: [[TaskID]]?) async throws -> Void) async throws {
         let (table, folder, localMedia) = try await load()
         let tasks = table.splits.map { table.tasks[$0.split] ?? [] }
         guard localMedia == nil, table.hasRecordings || !table.fileKeys.isEmpty else {
-            return try await body(MeasureInput(table, media: localMedia), nil, tasks)
+            return try await body(Dataset(table, media: localMedia), nil, tasks)
         }
         do {
             try await folder.withStoreAndMedia { _, media in
@@ -41,17 +41,17 @@ struct FrozenVersionOptions: ParsableArguments {
                 defer { copies?.remove() }
                 try await withTaskExecutorPreference(BlockingIOExecutor()) {
                     try await body(
-                        MeasureInput(table, media: recordings.folder, copies: copies?.path), recordings, tasks)
+                        Dataset(table, media: recordings.folder, copies: copies?.path), recordings, tasks)
                 }
             }
         } catch let error as MediaError where error.code == .settings {
-            try await body(MeasureInput(table, media: nil), nil, tasks)
+            try await body(Dataset(table, media: nil), nil, tasks)
         }
     }
 
-    func input() async throws -> MeasureInput {
+    func input() async throws -> Dataset {
         let (table, _, localMedia) = try await load()
-        return MeasureInput(table, media: localMedia)
+        return Dataset(table, media: localMedia)
     }
 
     /// Empty if no version is selected.

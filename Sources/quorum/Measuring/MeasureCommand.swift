@@ -186,7 +186,7 @@ struct MeasureCommand: DatasetCommand {
     }
 
     /// Shows a failure on a terminal while the other checks still run.
-    private func earlyNotice(on status: StatusLine, about input: MeasureInput) -> ((CheckResult) -> Void)? {
+    private func earlyNotice(on status: StatusLine, about input: Dataset) -> ((CheckResult) -> Void)? {
         guard status.isRedrawn, input.splits.map(\.rowCount).reduce(0, +) >= Self.minRowsForEarlyNotice else {
             return nil
         }

@@ -85,7 +85,7 @@ struct SearchCommand: AsyncParsableCommand {
         }
     }
 
-    private func search(for query: Query, in input: MeasureInput, threads: Int, status: StatusLine) async throws
+    private func search(for query: Query, in input: Dataset, threads: Int, status: StatusLine) async throws
         -> NearestExamples
     {
         status.show("Searching \(data.source)", fraction: embedding.isGiven ? 0 : 0.5)

@@ -23,7 +23,7 @@ extension CommandFailure {
         switch error {
         case let error as CommandFailure: self = error
         case let error as ChunkingError: self.init(chunking: error)
-        case let error as MeasureError: self.init(error.code, explanation: error.explanation, path: error.path)
+        case let error as DatasetError: self.init(error.code, explanation: error.explanation, path: error.path)
         case let error as MapReduceError: self.init(error.code.rawValue, error.description, path: error.path)
         case let error as ExportError:
             self.init(
@@ -63,7 +63,7 @@ extension CommandFailure {
 
     private static func isDiskFull(_ error: any Error) -> Bool {
         switch error {
-        case let error as MeasureError: error.isDiskFull
+        case let error as DatasetError: error.isDiskFull
         case let error as ExportError: error.isDiskFull
         case let error as PredictionError: error.isDiskFull
         case let error as ImportError: error.isDiskFull

@@ -68,8 +68,6 @@ public struct LabelPosteriors: Equatable, Sendable {
         }
 
         public var isTie: Bool { !others.isEmpty }
-        /// How many labels are equally probable.
-        public var tiedCount: Int { others.count + 1 }
         /// The most probable labels in ascending order. There is only one unless `isTie` is true.
         public var tied: [Int32] { [label] + others }
 

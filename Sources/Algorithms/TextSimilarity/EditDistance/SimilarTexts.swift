@@ -8,18 +8,18 @@
 /// The search is exact for up to `maxExhaustive` distinct texts. Leaders are indexed by their three-byte blocks: an
 /// edit destroys at most one block, so a text within `k` edits of a leader with `b` blocks contains at least `b − k` of
 /// them (Gravano et al. 2001). Larger inputs use MinHash (`TrigramIndex`), which misses some pairs near the threshold.
-public struct SimilarTexts {
+package struct SimilarTexts {
     /// Texts with more bytes than this are grouped only with equal texts.
-    public static let maxComparedBytes = 4000
+    package static let maxComparedBytes = 4000
     /// The default number of distinct texts up to which the search is exact.
-    public static let maxExhaustive = 20_000
-    public static let defaultMaxSteps = 1_000_000_000
+    package static let maxExhaustive = 20_000
+    package static let defaultMaxSteps = 1_000_000_000
 
-    public struct Grouping: Sendable {
+    package struct Grouping: Sendable {
         /// The ascending indices of each group of two or more texts. Larger groups come first, then earlier ones.
-        public let groups: [[Int]]
+        package let groups: [[Int]]
         /// Whether the search ran out of steps. If so, the remaining texts were grouped only by equality.
-        public let isPartial: Bool
+        package let isPartial: Bool
     }
 
     private let minSimilarity: Double
@@ -58,7 +58,7 @@ public struct SimilarTexts {
     ///   - maxExhaustive: The number of distinct texts up to which the search is exact. Above it, 100,000 texts take a
     ///     few seconds.
     /// - Complexity: O(*n*) for equal texts. At worst O(*d*²) for *d* distinct texts, limited by `maxSteps`.
-    public static func groups(
+    package static func groups(
         of texts: [String], minSimilarity: Double, maxGroupSize: Int, maxSteps: Int = defaultMaxSteps,
         maxExhaustive: Int = maxExhaustive
     ) -> Grouping {

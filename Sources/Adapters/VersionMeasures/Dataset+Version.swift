@@ -4,7 +4,7 @@ package import Exporter
 package import LabelStore
 import QuorumCore
 
-extension MeasureInput {
+extension Dataset {
     /// A frozen version: its splits and recordings, with the votes behind its labels.
     ///
     /// - Parameter media: What the paths of recordings start with; nil if their storage is not accessible.
@@ -21,7 +21,7 @@ extension MeasureInput {
                 media.flatMap { folder in key.map { Recording.file(folder + "/" + $0) } }
             }
             let hasRecordings = recordings.contains { $0 != nil }
-            return MeasureInput.Split(name: split.rawValue, table: table, recordings: hasRecordings ? recordings : nil)
+            return Dataset.Split(name: split.rawValue, table: table, recordings: hasRecordings ? recordings : nil)
         }
         let source = "project \"\(version.project.name)\", version \(version.version.name) (\(version.version.digest))"
         let note =
@@ -53,7 +53,7 @@ extension MeasureInput {
         self.init(
             splits: splits, votes: votes,
             roles: roles, source: source, recordingsNote: note,
-            comparisonNote: text == nil ? MeasureInput.rowsAreRecordings : nil,
+            comparisonNote: text == nil ? Dataset.rowsAreRecordings : nil,
             bookkeeping: VersionTable.bookkeepingColumns)
         if version.inputSources.isEmpty { self = readingChats(threads: 1) }
     }
