@@ -7,14 +7,9 @@ import QuorumCore
 struct ModelOnSample: Sendable {
     /// nil unless it stands for all tasks.
     private(set) var accuracy: ModelAccuracyJSON?
-    /// The scores and errors that a threshold can rest on. nil until the sample is complete, and for a model that may
-    /// have learned from it. Also nil for the built-in model, because only an error budget allows for its many versions.
-    private(set) var scores: ScoreHistogram?
-    /// The independent draws per task.
-    let independence: Double
     let mayKnowLabels: Bool
 
-    init(_ model: String, _ predictions: SamplePredictions, on sample: LabeledSample, in project: Project) {
+    init(_ predictions: SamplePredictions, on sample: LabeledSample, in project: Project) {
         let question = project.question
         var drafts = DraftAccuracy()
         var byUnit = SampleAccuracy()
@@ -30,19 +25,7 @@ struct ModelOnSample: Sendable {
             accuracy = ModelAccuracyJSON(drafts)
             accuracy?.labels = .init(compared: byUnit.compared, matched: byUnit.matched, within: interval)
         }
-        independence = Double(sample.unitCount) / Double(max(sample.size, 1))
         mayKnowLabels = predictions.mayKnowLabels
-        guard sample.isComplete, sample.settings.isDrawKnown, !mayKnowLabels, !BuiltInModel.isReserved(model) else {
-            return
-        }
-        var histogram = ScoreHistogram()
-        let outcomes = sample.outcomes(of: predictions, in: project)
-        // A task without a prediction joins the highest scores. In a tier of its own, no waiting task would weigh it.
-        let highest = outcomes.map(\.score).filter(\.isFinite).max() ?? 1
-        for outcome in outcomes {
-            histogram.add(min(highest, outcome.score), isError: outcome.isWrong)
-        }
-        scores = histogram
     }
 }
 

@@ -13,17 +13,11 @@ struct ModelReportJSON: Codable, Sendable, NamedSchema {
     /// Each model's results. The model with the latest prediction comes first.
     var models: [ModelSavingsJSON]
 
-    init(_ project: ProjectSavings, isSample: Bool, sample: LabeledSample?, measured: [String: ModelOnSample]) {
+    init(_ project: ProjectSavings, isSample: Bool, measured: [String: ModelOnSample]) {
         tasks = project.tasks
         self.isSample = isSample
         models = project.latestModels.compactMap { name in
-            project.models[name].map { savings in
-                var model = ModelSavingsJSON(savings, named: name, in: project, onSample: measured[name])
-                if !isSample {
-                    model.acceptance = ModelAcceptanceJSON(savings, sample: sample, measured: measured[name])
-                }
-                return model
-            }
+            project.models[name].map { ModelSavingsJSON($0, named: name, in: project, onSample: measured[name]) }
         }
     }
 }
@@ -95,8 +89,6 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
     let speakers: Groups
     /// The randomised comparison. null until a task that could have been held out is answered.
     @Nullable var holdout: ModelHoldoutJSON?
-    /// From which confidence on its predictions can be accepted as labels. null for a sample.
-    @Nullable var acceptance: ModelAcceptanceJSON?
     /// The corrected figures for each question with one label, a rating or a comparison. null for a sample.
     @Nullable var questions: [QuestionFiguresJSON]?
 
@@ -115,7 +107,6 @@ struct ModelSavingsJSON: Codable, Sendable, NamedSchema {
         languages = Groups(savings.languages)
         speakers = Groups(savings.speakers)
         holdout = savings.bestExperiment.map { ModelHoldoutJSON($0.value, share: $0.key) }
-        acceptance = nil
         questions = nil
     }
 }

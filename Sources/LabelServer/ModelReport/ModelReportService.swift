@@ -66,13 +66,12 @@ struct ModelReportService: Sendable {
         var measured: [String: ModelOnSample] = [:]
         if let sample {
             for model in savings.latestModels {
-                let predictions = try await store.models.samplePredictions(
-                    by: model, in: project, findsFirstCurrent: !isSample && sample.isComplete)
-                measured[model] = try await blocking { ModelOnSample(model, predictions, on: sample, in: project) }
+                let predictions = try await store.models.samplePredictions(by: model, in: project)
+                measured[model] = try await blocking { ModelOnSample(predictions, on: sample, in: project) }
             }
         }
         return try await blocking { [measured] in
-            ModelReportJSON(savings, isSample: isSample, sample: sample, measured: measured)
+            ModelReportJSON(savings, isSample: isSample, measured: measured)
         }
     }
 

@@ -43,11 +43,6 @@ struct ModelSavings: Sendable {
     var speakers = GroupedAccuracy()
     /// By holdout share. Pooling them would mistake a change over time for an effect of the drafts.
     var experiments: [Double: Experiment] = [:]
-    var waitingScores = ScoreHistogram()
-    /// The number of waiting tasks whose prediction has a score.
-    var scored = 0
-
-    var waiting: Int { waitingScores.count }
 
     /// The experiment that measures differences most precisely.
     var bestExperiment: (key: Double, value: Experiment)? {
@@ -108,10 +103,6 @@ struct ProjectSavings: Sendable {
     private func addAccuracy(of prediction: Prediction, on task: PredictedTask, to model: inout ModelSavings) {
         model.latestPrediction = max(model.latestPrediction, prediction.id)
         model.predictions += 1
-        if task.isAcceptable, !task.partial.contains(prediction.id) {
-            model.waitingScores.add(prediction.score ?? Prediction.missingScore)
-            if prediction.score != nil { model.scored += 1 }
-        }
         guard let comparison = comparison(of: prediction, on: task) else { return }
         model.accuracy.add(comparison)
         model.languages.add(comparison, to: task.language)

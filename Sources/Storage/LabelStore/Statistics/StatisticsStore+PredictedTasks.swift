@@ -21,8 +21,6 @@ package struct PredictedTask: Sendable {
 
     package let id: TaskID
     package let isGold: Bool
-    /// Whether accepting predictions could label it.
-    package let isAcceptable: Bool
     /// nil for a text.
     package let audioSeconds: Double?
     package let language: String?
@@ -31,8 +29,6 @@ package struct PredictedTask: Sendable {
     package let label: String?
     /// Oldest first.
     package fileprivate(set) var predictions: [Prediction] = []
-    /// Those that leave out a question of the form, and so cannot be accepted.
-    package fileprivate(set) var partial: Set<PredictionID> = []
     /// The answers that count, oldest first.
     package fileprivate(set) var answers: [Answer] = []
 }
@@ -41,14 +37,13 @@ extension PredictedTask: RowRecord {
     /// Columns of `task t`, `chunk c`, `source s` and `consensus d`.
     static let columns: ColumnList = """
         t.id, t.gold, \
-        (CASE WHEN \(Acceptance.mayTakeTask) THEN 1 ELSE 0 END), \
         c.end_time - c.start_time, s.language, COALESCE(c.speaker, c.group_name, s.group_name), d.answer_key
         """
 
     init(row: inout Row) throws(StoreError) {
         try self.init(
-            id: row.next(), isGold: row.next(), isAcceptable: row.next(), audioSeconds: row.next(),
-            language: row.next(), speaker: Self.speaker(ofGroup: row.next()), label: row.next())
+            id: row.next(), isGold: row.next(), audioSeconds: row.next(), language: row.next(),
+            speaker: Self.speaker(ofGroup: row.next()), label: row.next())
     }
 
     /// The importer gives an item without a group one that is named after its digest.
@@ -149,7 +144,6 @@ extension StatisticsStore.Transaction {
                 AND NOT EXISTS (SELECT 1 FROM acceptance_task x WHERE x.task = d.task AND x.outcome = 'accepted')
             WHERE \(isInPage) AND t.discarded = 0 AND c.id = t.chunk AND s.id = c.source ORDER BY t.chunk
             """, project, cursor, last)
-        let settings = try self.project(project)
         let indices = Dictionary(uniqueKeysWithValues: zip(tasks.map(\.id), tasks.indices))
         for row in try all(
             """
@@ -158,11 +152,7 @@ extension StatisticsStore.Transaction {
             """, project, cursor, last)
         {
             let prediction = try row.decode(Prediction.self)
-            guard let index = indices[prediction.task] else { continue }
-            tasks[index].predictions.append(prediction)
-            if try !isWholeLabel(prediction.label, of: prediction.task, in: settings) {
-                tasks[index].partial.insert(prediction.id)
-            }
+            if let index = indices[prediction.task] { tasks[index].predictions.append(prediction) }
         }
         for row in try all(
             """

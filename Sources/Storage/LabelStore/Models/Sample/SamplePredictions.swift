@@ -25,17 +25,17 @@ package struct SamplePredictions: Sendable {
 }
 
 extension ModelStore {
-    /// - Parameter findsFirstCurrent: Whether to look for `firstCurrent`, which reads all of the model's predictions.
-    package func samplePredictions(
-        by model: String, in project: Project, findsFirstCurrent: Bool
-    ) async throws(StoreError) -> SamplePredictions {
+    /// Returns a model's predictions for the sample, without looking for `firstCurrent`.
+    package func samplePredictions(by model: String, in project: Project) async throws(StoreError) -> SamplePredictions
+    {
         try await read { (db) throws(StoreError) in
-            try db.samplePredictions(by: model, in: project, findsFirstCurrent: findsFirstCurrent)
+            try db.samplePredictions(by: model, in: project, findsFirstCurrent: false)
         }
     }
 }
 
 extension ProjectReading {
+    /// - Parameter findsFirstCurrent: Whether to look for `firstCurrent`, which reads all of the model's predictions.
     func samplePredictions(
         by model: String, in project: Project, findsFirstCurrent: Bool = true
     ) throws(StoreError) -> SamplePredictions {
