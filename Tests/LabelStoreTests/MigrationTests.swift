@@ -8,8 +8,8 @@ import Testing
 struct MigrationTests {
     private static let now = Timestamp(milliseconds: 4_000_000_000_000)
 
-    /// Every schema that was released before this one.
-    private static let schemas = [1, 2, 3, 4, 6, 9, 16, 22, 44, 63, 81, 90]
+    /// The schema of each release.
+    private static let schemas = [22, 44, 63, 81, 90, 101]
 
     private func withMigrated(
         _ database: Database, from schema: Int, _ body: (LabelStore) async throws -> Void
@@ -41,8 +41,8 @@ struct MigrationTests {
         try await withMigrated(database, from: schema) { store in
             try await expectTasksAndAnswers(in: store)
             try await expectAccess(in: store)
-            if schema >= 16 { try await expectGroupsWebhooksAndRules(in: store) }
-            if schema >= 9 { try await expectPredictionsGoldAndVersions(in: store) }
+            try await expectGroupsWebhooksAndRules(in: store)
+            try await expectPredictionsGoldAndVersions(in: store, from: schema)
             try await expectLabelingToContinue(in: store)
         }
     }
@@ -118,7 +118,7 @@ struct MigrationTests {
         #expect(states == [.settled, .contested, .settled, .settled, .settled])
     }
 
-    private func expectPredictionsGoldAndVersions(in store: LabelStore) async throws {
+    private func expectPredictionsGoldAndVersions(in store: LabelStore, from schema: Int) async throws {
         let project = try #require(try await store.projects.all().first { $0.name == "Reviews" })
         let people = Dictionary(uniqueKeysWithValues: try await store.accounts.users().map { ($0.name, $0.id) })
         let acceptance = try #require(try await store.models.acceptances(in: project.id).first)
@@ -132,7 +132,8 @@ struct MigrationTests {
         #expect(examples.count == 5 && version.exampleCount == 5)
         #expect(examples.count { $0.label.method == ConsensusLabel.predicted } == 4)
         var frozen = project
-        frozen.policy.votesOnMarks = false
+        // Schema 94 added the vote on punctuation marks. Earlier versions keep the vote that they were frozen with.
+        if schema < 94 { frozen.policy.votesOnMarks = false }
         #expect(try await store.versions.project(of: version.id) == frozen)
 
         _ = try await store.models.undoAcceptance(

@@ -58,7 +58,7 @@ struct SchemaTests {
                     let project = NewProject(
                         name: "\(kind) by \(match)", kind: kind, guidelines: "", labels: [],
                         policy: try QuorumPolicy(agree: 2, max: 3, match: match), chunking: .default)
-                    await #expect(throws: Never.self, "\(project.name) needs a migration like Schema.v6Kinds.") {
+                    await #expect(throws: Never.self, "\(project.name) needs a migration that allows it.") {
                         try await store.projects.createProject(project, by: admin.id, at: now)
                     }
                 }

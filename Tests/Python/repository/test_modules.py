@@ -86,6 +86,6 @@ def test_only_one_module_uses_yams():
 def test_migrations_run_in_the_order_of_their_numbers():
     folder = SOURCES / "Storage/LabelStore/Migrations"
     listed = re.findall(r"\bv(\d+)([A-Z]\w+)", (folder / "Schema.swift").read_text())
-    assert sorted(int(number) for number, _ in listed) == list(range(1, len(listed) + 1))
+    assert sorted(int(number) for number, _ in listed) == list(range(22, 22 + len(listed)))
     assert listed == sorted(listed, key=lambda migration: int(migration[0]))
     assert [path.stem for path in sorted(folder.glob("[0-9]*"))] == [f"{int(n):03}-{name}" for n, name in listed]

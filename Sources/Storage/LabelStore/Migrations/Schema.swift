@@ -8,11 +8,11 @@ enum Schema {
         let run: @Sendable (any Connection) throws(StoreError) -> Void
     }
 
+    /// The version that the first migration creates, which is that of the first release.
+    private static let firstVersion = 22
+
     private static let migrations: [Migration] = [
-        sql(v1FirstTables), sql(v2Dispatch), sql(v3Adjudication), sql(v4WordQuorum), sql(v5Access), sql(v6Kinds),
-        sql(v7Predictions), sql(v8Workers), sql(v9Gold), sql(v10Idempotency), sql(v11ProjectTokens), sql(v12Storage),
-        sql(v13Erasure), sql(v14Groups), sql(v15GoldSecret), sql(v16Webhooks), sql(v17MediaLocation),
-        sql(v18ErasureIndexes), sql(v19Identities), sql(v20PausedWebhooks), sql(v21MediaMark), sql(v22MediaMarkAge),
+        sql(v22FirstTables),
         sql(v23ItemMetadata), sql(v24WithdrawnDecisions), sql(v25FrozenSettings), sql(v26AnswerReaders),
         sql(v27Revocations), sql(v28Lineage), sql(v29ExportJobs), sql(v30Flags), sql(v31Inputs), sql(v32Cuts),
         sql(v33Tallies), sql(v34Allocations), sql(v35Desk), sql(v36ResetLinks), sql(v37TaskSearch),
@@ -65,10 +65,20 @@ enum Schema {
     }
 
     /// The version that this program needs.
-    static var currentVersion: Int { migrations.count }
+    static var currentVersion: Int { firstVersion + migrations.count - 1 }
 
+    /// Returns the database's version, or 0 if no migration has run.
+    ///
+    /// - Throws: `.invalid` if the schema is older than the first release's, because no migration starts from there.
     static func version(_ db: any Connection) throws(StoreError) -> Int {
-        try db.one("SELECT COALESCE(MAX(version), 0) FROM schema_version").decode(Int.self)
+        let version = try db.one("SELECT COALESCE(MAX(version), 0) FROM schema_version").decode(Int.self)
+        guard version == 0 || version >= firstVersion else {
+            throw StoreError(
+                .invalid,
+                "The database is older than Quorum's first release (schema \(version), this one needs at least "
+                    + "\(firstVersion)); run quorum serve of release 1.3.0 once to migrate it.")
+        }
+        return version
     }
 
     /// - Throws: `.invalid` if the schema is older or newer than this program's.
@@ -86,9 +96,10 @@ enum Schema {
     static func migrate(_ db: any Connection) throws(StoreError) {
         if let lock = db.dialect.lockSchema { _ = try db.all(lock) }
         try db.run("CREATE TABLE IF NOT EXISTS schema_version (version \(db.dialect.integer) NOT NULL)")
-        for (index, migration) in migrations.enumerated().dropFirst(try supportedVersion(db)) {
+        let appliedVersion = try supportedVersion(db)
+        for (version, migration) in zip(firstVersion..., migrations) where version > appliedVersion {
             try migration.run(db)
-            try db.run("INSERT INTO schema_version (version) VALUES ($1)", index + 1)
+            try db.run("INSERT INTO schema_version (version) VALUES ($1)", version)
         }
     }
 

@@ -3,9 +3,6 @@ internal import QuorumCore
 
 /// What a restored or moved database needs to know of the SQLite database that it came from.
 package struct OriginalDatabase: Sendable {
-    /// The schema that added `media_location`.
-    private static let locationSchema = 17
-
     /// Where its files and its revocation log are now, which may not be where they were at the time of the backup.
     package let mediaLocation: String
     let taskCounters: [TaskCounter]
@@ -34,8 +31,7 @@ package struct OriginalDatabase: Sendable {
 
     private init(_ db: any Connection) throws(StoreError) {
         let schema = try Schema.version(db)
-        let location: String? =
-            schema < Self.locationSchema ? nil : try db.fetchFirst("SELECT name FROM media_location")
+        let location: String? = try db.fetchFirst("SELECT name FROM media_location")
         mediaLocation = location ?? SourceStore.mediaFolder
         taskCounters = try TaskCounter.all(in: db, ofSchema: schema)
         auditEnds = try db.all(
