@@ -6,8 +6,6 @@ import QuorumCore
 enum ModelEvidence: String, Codable, Sendable, CaseIterable {
     /// Tasks that were held out at random, as the project's sample is.
     case holdout
-    /// Tasks that were answered without a draft, for whatever reason.
-    case noDraft = "no_draft"
     /// All tasks, including those whose annotators saw a draft.
     case all
 }
