@@ -85,7 +85,6 @@ def test_a_partial_prediction_or_gold_answer_is_scored_but_is_no_label(site_on_e
         [(2, 2)], [(0, 1)], []]
     assert [[counts(person["gold"]) for person in each["annotators"]] for each in quality["questions"]] == [
         [(1, 1)], [], []]
-    assert get(team, "/model/report")["models"][0]["acceptance"]["waiting"] == 1
     assert post(team, "/acceptances", model="m", threshold=0.5, checked_share=0)["accepted"] == 1
     version = post(team, "/versions", include_gold=True)
     assert version["examples"] == 2

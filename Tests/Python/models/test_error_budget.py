@@ -106,7 +106,7 @@ def test_a_model_that_is_newer_than_the_labels_needs_the_managers_word(sqlite_te
         desk.send(rows, model, {"as": "predictions", "model": model})
         with pytest.raises(AssertionError, match="409.*may have learned from them"):
             desk.offer(0.1, model)
-        assert desk.report()["may_know_sample"] and desk.report()["acceptance"]["recommendations"] == []
+        assert desk.report()["may_know_sample"]
     assert desk.offer(0.1, "tuned", independent=True)["is_declared"]
 
 
@@ -121,7 +121,6 @@ def test_suggestions_that_replace_others_are_not_judged_by_the_old_ones(team):
     send(task for task in desk.tickets if task not in drawn)
     with pytest.raises(AssertionError, match="409.*not those for the sample"):
         desk.offer(0.1, independent=True)
-    assert desk.report()["acceptance"]["recommendations"] == []
     send(drawn)
     assert desk.offer(0.1, independent=True)["tasks"] == 0
 

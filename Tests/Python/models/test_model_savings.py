@@ -1,7 +1,5 @@
 """What a model saves and how good it is, with simulated annotators, against jiwer, SciPy and statsmodels."""
 
-import random
-
 import jiwer
 import numpy
 import pytest
@@ -91,26 +89,18 @@ def test_time_leaves_out_breaks_and_the_wait_of_prefetched_tasks(trusting):
     assert time["saved_in_total"]["value"] == approx(time["saved"]["value"] * len(answered(items, False)))
 
 
-def test_the_threshold_rests_on_the_sample_and_accepted_labels_never_count(team):
+def test_accepted_labels_never_count_towards_accuracy(team):
     project, items = Project(team), reviews(600)
     import_reviews(project, items)
     drawn = label_sample(project, items)
-    before, rest = report(project), len(items) - len(drawn)
-    acceptance, advice = before["acceptance"], before["acceptance"]["recommendations"][-1]
-    waiting = [item for text, item in items.items() if text not in drawn and item.score >= advice["threshold"]]
-
-    assert (acceptance["basis"], acceptance["labels"], acceptance["missing_labels"]) == ("holdout", len(drawn), 0)
-    assert (acceptance["waiting"], advice["tasks"]) == (rest, len(waiting))
-    assert sum(item.draft != item.truth for item in waiting) <= bounds(advice["errors"])[1] <= 0.2 * len(waiting)
-
-    rule = {"model": "m1", "threshold": advice["threshold"], "checked_share": 0.1}
-    batch = project.call("POST", "acceptances", rule)
+    before = report(project)
+    batch = project.call("POST", "acceptances", {"model": "m1", "threshold": 0.8, "checked_share": 0.1})
     after = report(project)
-    project.call("DELETE", f"acceptances/{batch['id']}")
-    assert batch["accepted"] + batch["checked"] == advice["tasks"]
-    assert (after["accuracy"], after["holdout"]) == (before["accuracy"], before["holdout"])
-    # What is left is much worse than the labels above any threshold, and must not be judged by them.
-    assert after["acceptance"]["waiting"] == rest - len(waiting) and after["acceptance"]["recommendations"] == []
+
+    waiting = [item for text, item in items.items() if text not in drawn and item.score >= 0.8]
+    assert batch["accepted"] + batch["checked"] == len(waiting) > 0
+    assert before["accuracy"]["labels"]["compared"] == len(drawn)
+    assert (after["accuracy"], after["speakers"]) == (before["accuracy"], before["speakers"])
 
 
 def test_word_errors_match_jiwer_by_language_speaker_and_arm(team):
@@ -154,17 +144,16 @@ def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(s
     assert holdout["difference"]["agreement"]["value"] == 1 and bounds(holdout["difference"]["agreement"])[0] > 0.5
 
 
-def test_too_little_data_gives_no_advice_and_neither_do_labels_from_drafts(sqlite_team):
+def test_too_little_data_gives_no_estimate_and_labels_from_drafts_are_not_representative(sqlite_team):
     project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(150)
     assert project.call("GET", "model/report") == {"tasks": 0, "is_sample": False, "models": []}
     import_reviews(project, items)
     work(project, "ann", items, 5, trust=1)
     model = report(project)
-    assert (model["acceptance"]["basis"], model["acceptance"]["recommendations"]) == (None, [])
     assert model["holdout"] is None and model["time"]["saved"] == {"value": None, "interval": None}
 
     work(project, "ann", items, 95, trust=1)
-    assert report(project)["acceptance"]["basis"] is None and not report(project)["is_representative"]
+    assert not report(project)["is_representative"]
 
 
 def test_items_without_a_group_have_no_speaker(sqlite_team):
@@ -176,51 +165,25 @@ def test_items_without_a_group_have_no_speaker(sqlite_team):
     assert model["accuracy"]["labels"]["compared"] == 3 and model["speakers"] == {"total": 0, "largest": []}
 
 
-def test_the_interval_is_exact_for_one_threshold_and_wider_for_many(sqlite_team):
-    for scores in (1, 4):
-        project, items = Project(sqlite_team), reviews(400)
-        for number, item in enumerate(items.values()):
-            item.score, item.draft = 0.57 + number % scores / 10, item.truth
-        for item in list(items.values())[:4]:
-            item.draft = "bad" if item.truth == "good" else "good"
-        import_reviews(project, items)
-        drawn = label_sample(project, items)
-        errors = sum(item.draft != item.truth for item in drawn.values())
-        acceptance = report(project)["acceptance"]
-        advice = acceptance["recommendations"][-1]
-
-        assert (acceptance["basis"], advice["threshold"], advice["tasks"]) == ("holdout", 0.57, 400 - len(drawn))
-        # Several scores are weighted by the tasks that wait with them, which differ a little from the sample's.
-        exact = proportion_confint(errors, len(drawn), 0.05 / scores, method="beta")
-        assert bounds(advice["error_rate"]) == approx(exact, abs=1e-9 if scores == 1 else 0.015)
-
-
-def test_a_lucky_threshold_is_not_recommended_and_each_model_is_measured_apart(sqlite_team):
-    """Every model errs on 11 % of the tasks whatever its score, so some threshold usually looks better than 10 %."""
-    project, items, generator = Project(sqlite_team), reviews(500), random.Random(3)
+def test_each_model_is_measured_apart_and_the_latest_comes_first(sqlite_team):
+    project, items = Project(sqlite_team), reviews(60)
     import_reviews(project, items)
-    rows = [
-        {"id": text, "model": f"noise {model}", "score": round(generator.random(), 3),
-         "label": item.truth if generator.random() > 0.11 else {"good": "bad", "bad": "good"}[item.truth]}
-        for model in range(12) for text, item in items.items()]
-    project.send(rows, "noise", {"as": "predictions"})
-    label_sample(project, items)
+    rows = [{"id": text, "model": "m2", "label": "good"} for text in items]
+    project.send(rows, "second", {"as": "predictions"})
+    drawn = label_sample(project, items).values()
     models = project.call("GET", "model/report")["models"]
 
-    assert len(models) == 13 and models[-1]["model"] == "m1"
-    limits = {advice["max_error_rate"] for model in models[:-1] for advice in model["acceptance"]["recommendations"]}
-    assert limits == {0.2}
+    assert [(model["model"], model["accuracy"]["labels"]["matched"]) for model in models] == [
+        ("m2", sum(item.truth == "good" for item in drawn)), ("m1", sum(item.truth == item.draft for item in drawn))]
 
 
-def test_a_large_project_is_sampled_on_request_and_not_cached_past_an_acceptance(sqlite_team):
+def test_a_large_project_is_sampled_on_request(sqlite_team):
     project, items = Project(sqlite_team), reviews(10_100)
     import_reviews(project, items)
     sample = project.call("GET", "model/report?extent=sample")
 
-    assert (sample["tasks"], sample["is_sample"], sample["models"][0]["acceptance"]) == (2000, True, None)
-    assert report(project)["acceptance"]["waiting"] == 10_100
-    batch = project.call("POST", "acceptances", {"model": "m1", "threshold": 0.999, "checked_share": 0})
-    assert report(project)["acceptance"]["waiting"] == 10_100 - batch["accepted"] < 10_100
+    assert (sample["tasks"], sample["is_sample"], sample["models"][0]["questions"]) == (2000, True, None)
+    assert report(project)["predictions"] == 10_100
 
 
 def test_each_version_of_a_connected_model_has_its_own_cost(tmp_path, database):

@@ -71,24 +71,21 @@ def test_two_large_groups_among_many_small_ones_are_not_drawn_whole(sqlite_team)
     assert not desk.sample["is_representative"] and desk.call("POST", "versions", {})["test_origin"] == "chosen"
 
 
-def test_a_sorted_file_gets_no_recommendation_without_it_and_a_true_one_with_it(team):
+def test_accuracy_on_a_sorted_file_is_representative_only_with_a_sample(team):
     desk = Desk(team, tickets(1600, good_at_the_first_topic))
     desk.label(list(desk.tickets)[:300])
     before = desk.report()
     assert (before["accuracy"]["labels"]["share"]["value"], before["is_representative"]) == (1, False)
-    assert (before["acceptance"]["recommendations"], before["acceptance"]["missing_labels"]) == ([], 100)
 
     sample = desk.call("PUT", "sample", {})["sample"]
     # The labels that the sample has so far are all from the start of the file.
     assert sample["settled"] > 30 and not sample["is_representative"] and not desk.report()["is_representative"]
-    assert desk.report()["acceptance"]["missing_labels"] == sample["open"]
 
     desk.complete_sample()
     after, true = desk.report(), 1 - sum(ticket.is_wrong for ticket in desk.tickets.values()) / 1600
     labels = after["accuracy"]["labels"]
     assert after["is_representative"] and labels["compared"] == sample["tasks"]
     assert binomtest(labels["matched"], labels["compared"], true).pvalue > 1e-6
-    assert (after["acceptance"]["basis"], after["acceptance"]["recommendations"]) == ("holdout", [])
 
 
 def test_contested_tasks_keep_it_from_being_representative(sqlite_team):

@@ -28,9 +28,6 @@ def test_a_good_judge_is_offered_whole_and_keeps_its_bound(team):
     desk.call("PUT", "sample", {})
     drawn = desk.complete_sample()
     rest = [ticket for task, ticket in desk.tickets.items() if task not in drawn]
-    acceptance = desk.report()["acceptance"]
-    assert (acceptance["waiting"], acceptance["scored"]) == (len(rest), 0)
-    assert {(each["threshold"], each["tasks"]) for each in acceptance["recommendations"]} == {(0, len(rest))}
     offer = desk.offer(0.08)
     assert offer["threshold"] == 0 and desk.accept(offer)["accepted"] == len(rest)
     assert sum(ticket.is_wrong for ticket in rest) <= offer["max_errors"]
@@ -41,13 +38,4 @@ def test_a_bad_judge_is_offered_nothing(sqlite_team):
     desk.call("PUT", "sample", {})
     desk.complete_sample()
     offer = desk.offer(0.08)
-    assert (offer["threshold"], offer["tasks"]) == (None, 0) and desk.report()["acceptance"]["recommendations"] == []
-
-
-def test_sampled_tasks_without_a_verdict_count_against_a_recommendation(sqlite_team):
-    desk = Desk(sqlite_team, tickets(1200), model=None)
-    unasked = desk.call("PUT", "sample", {})["sample"]["undecided"][:50]
-    rows = [{"task": task, "label": ticket.truth} for task, ticket in desk.tickets.items() if task not in unasked]
-    desk.send(rows, "verdicts", {"as": "predictions", "model": "m"})
-    desk.complete_sample()
-    assert desk.report()["acceptance"]["recommendations"] == []
+    assert (offer["threshold"], offer["tasks"]) == (None, 0)

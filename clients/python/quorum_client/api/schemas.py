@@ -95,7 +95,7 @@ ModelProblemCode = Literal[
     "internal_error",
 ]
 ModelRunScope = Literal["waiting", "labeled", "all"]
-ModelTimeBasis = Literal["holdout", "no_draft", "all"]
+ModelTimeBasis = Literal["holdout", "all"]
 TaskState = Literal["open", "settled", "contested", "discarded"]
 PlaceToCheckKind = Literal["repeats", "too_many_words", "missing_words"]
 ProjectAnswerShape = Literal["text", "label", "labels", "number", "spans", "form", "segments", "ranking", "relations"]
@@ -1455,26 +1455,6 @@ class Model(TypedDict):
     version: str | None
 
 
-class ModelAcceptanceRecommendationsItem(TypedDict):
-    error_rate: Estimate
-    errors: Estimate
-    labels: int
-    max_error_rate: float
-    share: float
-    tasks: int
-    threshold: float
-
-
-class ModelAcceptance(TypedDict):
-    basis: ModelTimeBasis | None
-    labels: int
-    min_labels: int
-    missing_labels: int
-    recommendations: list[ModelAcceptanceRecommendationsItem]
-    scored: int
-    waiting: int
-
-
 class ModelAccuracy(TypedDict):
     labels: Share
     word_error_rate: Estimate | None
@@ -1599,7 +1579,6 @@ class ModelTime(TypedDict):
 
 
 class ModelSavings(TypedDict):
-    acceptance: ModelAcceptance | None
     accuracy: ModelAccuracy
     cost_per_task: float | None
     drafts: ModelSavingsDrafts
