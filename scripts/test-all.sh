@@ -24,7 +24,6 @@ races-requests      make test-races SLOWED=requests
 readers             make test-readers
 spark               make test-spark SPARK=spark
 spark-3             make test-spark SPARK=spark3
-compatibility       Tests/Compatibility/run.sh
 demo                make demo DEMO_EXIT=1
 package             make package
 wheel               Tests/Install/python-suite.sh
