@@ -132,7 +132,8 @@ def test_a_job_keeps_the_shards_of_a_killed_attempt(speech, tmp_path):
 
 
 def test_the_jobs_of_an_older_release_are_migrated(database, tmp_path):
-    insert = """INSERT INTO job (project, kind, version, format, state, created_at)
+    insert = """DELETE FROM webhook;
+                INSERT INTO job (project, kind, version, format, state, created_at)
                 VALUES (2, 'export', 1, 'parquet', 'done', 0), (2, 'export', 1, 'jsonl', 'queued', 0)"""
     data = older_data(22, tmp_path / "data", database, insert)
     with Server(data, database) as visitor:
