@@ -1,6 +1,7 @@
 import Foundation
 import HTTPTypes
 import NIOCore
+import QuorumCore
 import Testing
 
 @testable import LabelServer
@@ -41,7 +42,7 @@ import Testing
         let data = try await OpenAPIDocument.json(for: DeclaredAPI().controllers)
         let text = String(decoding: data, as: UTF8.self)
         let names = Set(text.matches(of: /#\/components\/schemas\/([A-Za-z]+)/).map { String($0.output.1) })
-        let components = try JSONValue(parsing: data).members?["components"]
+        let components = try JSONTree(parsing: data).members?["components"]
         #expect(names == Set(try #require(components?.members?["schemas"]?.members).keys))
     }
 

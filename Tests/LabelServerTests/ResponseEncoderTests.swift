@@ -51,7 +51,7 @@ import Testing
     @Test func anyValueIsReadBackByFoundation() throws {
         var random = SplitMix64(seed: 1)
         for _ in 0..<300 {
-            let value = JSONValue.array([Self.draw(depth: 3, using: &random)])
+            let value = JSONTree.array([Self.draw(depth: 3, using: &random)])
             let ours = try JSONSerialization.jsonObject(with: Data(ResponseEncoder.encode(value)))
             let theirs = try JSONSerialization.jsonObject(with: JSONEncoder.api.encode(value))
             #expect(try Self.sortedJSON(ours) == Self.sortedJSON(theirs), "\(value)")
@@ -66,7 +66,7 @@ import Testing
         try JSONSerialization.data(withJSONObject: object, options: .sortedKeys)
     }
 
-    private static func draw(depth: Int, using random: inout SplitMix64) -> JSONValue {
+    private static func draw(depth: Int, using random: inout SplitMix64) -> JSONTree {
         func text() -> String {
             String(
                 (0..<Int.random(in: 0...12, using: &random)).compactMap { _ in letters.randomElement(using: &random) })
@@ -75,8 +75,8 @@ import Testing
         switch Int.random(in: 0..<(depth > 0 ? 7 : 5), using: &random) {
         case 0: return .null
         case 1: return .bool(.random(using: &random))
-        case 2: return .integer(.random(in: .min ... .max, using: &random))
-        case 3: return .number(.random(in: -1e6...1e6, using: &random))
+        case 2: return JSONTree(integer: .random(in: .min ... .max, using: &random))
+        case 3: return .number(String(Double.random(in: -1e6...1e6, using: &random)))
         case 4: return .string(text())
         case 5: return .array((0..<count).map { _ in draw(depth: depth - 1, using: &random) })
         default:

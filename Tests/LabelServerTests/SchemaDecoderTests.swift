@@ -41,7 +41,7 @@ import Testing
 
     @Test func usesTheSameKeysAsTheEncoder() throws {
         let (schema, placeholder) = try SchemaDecoder.describe(Example.self)
-        let encoded = try JSONValue(parsing: JSONEncoder.api.encode(placeholder))
+        let encoded = try JSONTree(parsing: JSONEncoder.api.encode(placeholder))
         #expect(encoded.members?.keys.sorted() == schema.fields?.keys.sorted())
         #expect(encoded.members?["ended_at"] == .null)
     }

@@ -183,16 +183,17 @@ struct DataCheckService: Sendable {
             let folder = folders.path(of: check) + "/results/doubted"
             let (labels, tasks) = try await blocking {
                 (
-                    try JSONValue(parsing: Data(contentsOf: URL(filePath: folder + "/labels.json"))),
+                    try JSONTree(parsing: Data(contentsOf: URL(filePath: folder + "/labels.json"))),
                     try Data(contentsOf: URL(filePath: folder + "/tasks.jsonl"))
                 )
             }
-            let settings = JSONValue.object([
+            let settings = JSONTree.object([
                 "name": .string(draft.name), "policy": .string(draft.policy), "labels": labels,
                 "kind": .string(TaskKind.classification.rawValue),
             ])
             let project = try await store.projects.createProject(
-                APIDecoder.decode(ProjectDraft.self, from: settings.json).validated(), by: owner.id, at: .now)
+                APIDecoder.decode(ProjectDraft.self, from: Data(settings.json.utf8)).validated(), by: owner.id, at: .now
+            )
             let buffers = AsyncThrowingStream<ByteBuffer, any Error> {
                 $0.yield(ByteBuffer(bytes: tasks))
                 $0.finish()

@@ -78,7 +78,7 @@ struct DownloadService: Sendable {
     /// The next matches in ID order, without private ones. They are recorded as seen.
     private func page(
         of download: TaskDownload, after cursor: TaskCursor?
-    ) async throws -> (rows: [[JSONValue]], next: TaskCursor?) {
+    ) async throws -> (rows: [[JSONTree]], next: TaskCursor?) {
         let store = search.store
         let page = try await search.search(
             filter, order: TaskOrder(), after: cursor, limit: Self.pageSize, revealing: isRevealing,

@@ -30,12 +30,12 @@ struct ImportedNumbers: Sendable {
         scan.finish()
     }
 
-    func typed(_ cell: JSONValue, in column: String, of source: SourceID) -> JSONValue {
+    func typed(_ cell: JSONTree, in column: String, of source: SourceID) -> JSONTree {
         guard case .string(let text) = cell, sources.contains(source) else { return cell }
         return switch scan.value(of: text, in: column) {
         case .bool(let truth): .bool(truth)
-        case .integer(let number): .integer(number)
-        case .real(let number): .number(number)
+        case .integer(let number): .number(String(number))
+        case .real(let number): .number(String(number))
         case nil: cell
         }
     }
@@ -43,7 +43,7 @@ struct ImportedNumbers: Sendable {
     private static func adding(_ rows: [String], to scan: TypedColumns.Scan) throws -> TypedColumns.Scan {
         var scan = scan
         for row in rows {
-            for case (let name, .string(let cell)) in try JSONValue(parsing: Data(row.utf8)).members ?? [:] {
+            for case (let name, .string(let cell)) in try JSONTree(parsing: Data(row.utf8)).members ?? [:] {
                 scan.add(cell, to: name)
             }
         }

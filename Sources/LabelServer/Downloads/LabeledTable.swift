@@ -46,8 +46,8 @@ struct LabeledTable: Sendable {
 
     /// - Parameter standard: The task's values under the names of the usual download.
     /// - Parameter labels: Empty for a project of one kind.
-    func cells(of row: TaskRowJSON, from source: SourceID, standard: [String: JSONValue], labels: [JSONValue])
-        -> [JSONValue]
+    func cells(of row: TaskRowJSON, from source: SourceID, standard: [String: JSONTree], labels: [JSONTree])
+        -> [JSONTree]
     {
         var values = row.chunk.metadata?.members ?? [:]
         if let header = headers[source], !header.isEmpty {
@@ -65,7 +65,7 @@ struct LabeledTable: Sendable {
     /// The cells that follow `cells`.
     ///
     /// - Parameter partial: What is decided so far, for a task without a label.
-    func explanations(of detail: TaskDetail, partial: String?) -> [JSONValue] {
+    func explanations(of detail: TaskDetail, partial: String?) -> [JSONTree] {
         guard !explaining.isEmpty else { return [] }
         let row = ExplainingColumn.Row(
             detail: detail, form: form, header: headers[detail.source.id] ?? [],
@@ -74,9 +74,9 @@ struct LabeledTable: Sendable {
         return explaining.map { $0.text(in: row) }.map { $0.isEmpty ? .null : .string($0) }
     }
 
-    private func soleLabel(of row: TaskRowJSON) -> JSONValue {
+    private func soleLabel(of row: TaskRowJSON) -> JSONTree {
         guard let label = row.consensus?.label else { return .null }
-        if form.kind == .rating, let rating = Int64(label) { return .integer(rating) }
+        if form.kind == .rating, let rating = Int(label) { return JSONTree(integer: rating) }
         return .string(label)
     }
 }

@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 import TableIO
 
 /// The size of the labeled table, and how many of its texts each type of file has to change.
@@ -16,7 +17,7 @@ struct TableSummaryJSON: Codable, Sendable, NamedSchema {
         escapedTexts = header.count(where: \.looksLikeFormula)
     }
 
-    mutating func add(_ page: [[JSONValue]]) {
+    mutating func add(_ page: [[JSONTree]]) {
         rows += page.count
         for case .string(let text) in page.joined() {
             if text.looksLikeFormula { escapedTexts += 1 }

@@ -79,17 +79,17 @@ struct TaskDownload: Sendable {
     /// What precedes the first task. The byte order mark makes Excel read the file as UTF-8.
     var header: [UInt8] {
         guard format == .csv || format == .table else { return [] }
-        return Array("\u{FEFF}".utf8) + csvLine(columnNames.map(JSONValue.string))
+        return Array("\u{FEFF}".utf8) + csvLine(columnNames.map(JSONTree.string))
     }
 
     /// Lists and objects become JSON texts, except in JSON Lines.
-    func rows(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [[JSONValue]] {
+    func rows(of tasks: [FoundTask], partialLabels: [TaskID: String], names: UserNames) throws -> [[JSONTree]] {
         let rows = tasks.filter { !format.isLabeledTable || $0.detail.task.state != .discarded }
             .map { cells(of: $0, partial: partialLabels[$0.detail.task.id], names: names) + verdictCells(of: $0) }
         guard format != .jsonl else { return rows }
         let encoder = JSONEncoder.api
         return try rows.map { row in
-            try row.map { value -> JSONValue in
+            try row.map { value -> JSONTree in
                 switch value {
                 case .array, .object: .string(String(decoding: try encoder.encode(value), as: UTF8.self))
                 default: value
@@ -98,19 +98,19 @@ struct TaskDownload: Sendable {
         }
     }
 
-    func lines(of rows: [[JSONValue]]) throws -> [UInt8] {
+    func lines(of rows: [[JSONTree]]) throws -> [UInt8] {
         guard format == .jsonl else { return rows.flatMap(csvLine) }
         let encoder = JSONEncoder.api
         let keys = columnNames
         var bytes: [UInt8] = []
         for row in rows {
-            bytes += try encoder.encode(JSONValue.object(Dictionary(zip(keys, row)) { first, _ in first }))
+            bytes += try encoder.encode(JSONTree.object(Dictionary(zip(keys, row)) { first, _ in first }))
             bytes.append(UInt8(ascii: "\n"))
         }
         return bytes
     }
 
-    private func cells(of task: FoundTask, partial: String?, names: UserNames) -> [JSONValue] {
+    private func cells(of task: FoundTask, partial: String?, names: UserNames) -> [JSONTree] {
         let row = TaskRowJSON(task, of: form, names: names)
         var values = Self.values(of: row) + [Self.answers(to: task, names: names)]
         let labels = row.labels(in: form, of: task, partial: partial)
@@ -120,33 +120,34 @@ struct TaskDownload: Sendable {
                 + table.explanations(of: task.detail, partial: partial)
         }
         if !labels.isEmpty {
-            let fields: [JSONValue] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
+            let fields: [JSONTree] = form.fields.map { row.chunk.fields?[$0.name] ?? .null }
             values.replaceSubrange(Self.content, with: fields + labels)
         }
-        let number = JSONValue.integer(Int64(task.detail.number))
+        let number = JSONTree(integer: task.detail.number)
         guard format == .csv else { return values + [row.chunk.metadata ?? .null, number] }
         let metadata = row.chunk.metadata?.members ?? [:]
         return values + columns.map { metadata[$0] ?? .null } + [number]
     }
 
     /// The verdict for each question and the reason. They are null if the prediction is missing or hidden.
-    private func verdictCells(of task: FoundTask) -> [JSONValue] {
+    private func verdictCells(of task: FoundTask) -> [JSONTree] {
         guard hasVerdicts else { return [] }
-        let reason = task.prediction?.reason.map(JSONValue.string) ?? .null
+        let reason = task.prediction?.reason.map(JSONTree.string) ?? .null
         guard form.encoding == .object else { return [task.prediction.map { .string($0.label) } ?? .null, reason] }
         let verdict = task.prediction.map { form.values(in: $0.label) }
-        return votedQuestions.map { JSONValue(verdict?.members[$0.name] ?? .null) } + [reason]
+        return votedQuestions.map { verdict?.members[$0.name]?.withShortestNumbers ?? .null } + [reason]
     }
 
     /// The values for all of `names` but the last.
-    private static func values(of row: TaskRowJSON) -> [JSONValue] {
-        func text(_ value: String?) -> JSONValue { value.map(JSONValue.string) ?? .null }
-        func count(_ value: Int?) -> JSONValue { value.map { .integer(Int64($0)) } ?? .null }
-        func seconds(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
+    private static func values(of row: TaskRowJSON) -> [JSONTree] {
+        func text(_ value: String?) -> JSONTree { value.map(JSONTree.string) ?? .null }
+        func count(_ value: Int?) -> JSONTree { value.map(JSONTree.init(integer:)) ?? .null }
+        func seconds(_ value: Double?) -> JSONTree { value.map { .number(String($0)) } ?? .null }
         let chunk = row.chunk
         let label = row.consensus
         return [
-            .integer(row.id.value), text(row.item), text(row.state.rawValue), text(chunk.filename), text(row.group),
+            .number(String(row.id.value)), text(row.item), text(row.state.rawValue), text(chunk.filename),
+            text(row.group),
             seconds(chunk.start), seconds(chunk.end), text(chunk.text), text(chunk.a), text(chunk.b),
             text(label?.label), count(label?.support), count(label?.votes), text(label?.method),
             text(row.answeredAt?.rawValue), count(row.flags),
@@ -154,7 +155,7 @@ struct TaskDownload: Sendable {
     }
 
     /// The answers that count, or null if they are hidden.
-    private static func answers(to task: FoundTask, names: UserNames) -> JSONValue {
+    private static func answers(to task: FoundTask, names: UserNames) -> JSONTree {
         let annotations = task.detail.annotations
         guard !task.detail.isHidden || annotations.isEmpty else { return .null }
         return .array(
@@ -163,14 +164,13 @@ struct TaskDownload: Sendable {
             })
     }
 
-    private func csvLine(_ cells: [JSONValue]) -> [UInt8] {
+    private func csvLine(_ cells: [JSONTree]) -> [UInt8] {
         var line: [UInt8] = []
         for (index, cell) in cells.enumerated() {
             if index > 0 { line.append(UInt8(ascii: separator == .comma ? "," : ";")) }
             switch cell {
             case .string(let text): line.appendSpreadsheetCell(text)
-            case .integer(let number): line += String(number).utf8
-            case .number(let number): line += String(number).utf8
+            case .number(let numeral): line += numeral.utf8
             case .bool(let truth): line += String(truth).utf8
             case .null, .array, .object: break
             }

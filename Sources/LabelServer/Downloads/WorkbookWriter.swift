@@ -1,4 +1,5 @@
 import LabelServices
+import QuorumCore
 import TableIO
 
 /// Streams a table as an Excel workbook (ECMA-376). Texts are typed as texts, so none becomes a formula or a number.
@@ -33,7 +34,7 @@ final class WorkbookWriter: @unchecked Sendable {
     }
 
     /// Returns the next bytes of the file. Rows that do not fit a sheet go on in another.
-    func append(_ rows: [[JSONValue]]) throws -> [UInt8] {
+    func append(_ rows: [[JSONTree]]) throws -> [UInt8] {
         for row in rows {
             if rowCount == Self.maxRows || sheetBytes > Self.maxSheetBytes {
                 try zip.write(WorkbookParts.sheetEnd)
@@ -61,10 +62,10 @@ final class WorkbookWriter: @unchecked Sendable {
         sheetBytes = 0
         try zip.beginMember(named: "xl/" + WorkbookParts.path(ofSheet: sheetCount))
         try zip.write(WorkbookParts.declaration + WorkbookParts.sheetStart)
-        try write(header.map(JSONValue.string))
+        try write(header.map(JSONTree.string))
     }
 
-    private func write(_ row: [JSONValue]) throws {
+    private func write(_ row: [JSONTree]) throws {
         rowCount += 1
         let cells = Swift.zip(letters, row).map { Self.cell($1, at: "\($0)\(rowCount)") }
         let xml = #"<row r="\#(rowCount)">\#(cells.joined())</row>"#
@@ -72,15 +73,15 @@ final class WorkbookWriter: @unchecked Sendable {
         try zip.write(xml)
     }
 
-    private static func cell(_ value: JSONValue, at place: String) -> String {
+    private static func cell(_ value: JSONTree, at place: String) -> String {
         switch value {
         case .string(let text):
             let style = text.looksLikeFormula ? WorkbookParts.quotedStyle : 0
             let content = #"<is><t xml:space="preserve">\#(escaped(shortened(text)))</t></is>"#
             return #"<c r="\#(place)" s="\#(style)" t="inlineStr">\#(content)</c>"#
-        case .integer(let number) where number.magnitude > maxInteger: return cell(.string(String(number)), at: place)
-        case .integer(let number): return #"<c r="\#(place)"><v>\#(number)</v></c>"#
-        case .number(let number): return #"<c r="\#(place)"><v>\#(number)</v></c>"#
+        case .number(let numeral):
+            if let integer = Int64(numeral), integer.magnitude > maxInteger { return cell(.string(numeral), at: place) }
+            return #"<c r="\#(place)"><v>\#(numeral)</v></c>"#
         case .bool(let truth): return #"<c r="\#(place)" t="b"><v>\#(truth ? 1 : 0)</v></c>"#
         case .null, .array, .object: return ""
         }

@@ -95,7 +95,10 @@ struct Idempotency: Sendable {
 }
 
 /// Sorts the keys of a JSON body, because a client may order them differently on a retry.
-private func canonical(_ body: Data) -> Data { (try? JSONValue(parsing: body))?.json ?? body }
+private func canonical(_ body: Data) -> Data {
+    guard let tree = try? JSONTree(parsing: body) else { return body }
+    return Data(tree.json.utf8)
+}
 
 extension HTTPField.Name {
     static let idempotencyKey = Self("Idempotency-Key")!

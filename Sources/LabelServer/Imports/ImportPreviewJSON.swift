@@ -59,12 +59,12 @@ struct ProposedForm: Codable, Sendable, NamedSchema {
     let calls: Bool?
 }
 
-/// An object of any values. Unlike `JSONValue`, it can be decoded, because it is small.
+/// An object of any values. Unlike `JSONTree`, it can be decoded, because it is small.
 struct PreviewedRow: Codable, Sendable, CustomSchema {
     static var schema: JSONSchema { .any }
     static var placeholder: Self { Self() }
 
-    private var value = JSONValue.object([:])
+    private var value = JSONTree.object([:])
 
     private init() {}
 

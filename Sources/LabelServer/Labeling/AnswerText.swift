@@ -26,7 +26,7 @@ extension AnswerText: Decodable, CustomSchema {
             text = CanonicalAnswer.text(
                 spans: spans.map { LabeledSpan(start: $0.start, end: $0.end, label: $0.label) })
         } else if let value = APIDecoder.value(at: decoder), value.members != nil {
-            text = String(decoding: value.json, as: UTF8.self)
+            text = value.json
         } else {
             throw DecodingError.typeMismatch(String.self, .init(codingPath: decoder.codingPath, debugDescription: ""))
         }

@@ -60,7 +60,7 @@ struct ServedTaskJSON: Codable, Sendable {
         /// The language of a recording, if its source states one.
         var language: String?
         /// For each question that is verified, the texts written so far, shuffled. With `each`, a list for each element.
-        var drafts: [String: JSONValue]?
+        var drafts: [String: JSONTree]?
         /// The questions whose `drafts` come only after the other answers are committed. Omitted if there are none.
         var deferredDrafts: [String]?
         /// What to do about `deferred_drafts`, for clients from before that field. Omitted if there are none.
@@ -211,7 +211,7 @@ struct ChunkJSON: Codable, Sendable {
     /// The second text of a pair.
     var b: String?
     /// The fields of a form by name, with a URL for each recording or picture. Empty ones are omitted.
-    var fields: [String: JSONValue]?
+    var fields: [String: JSONTree]?
 
     init(_ content: ChunkContent, of task: TaskID, in form: Form) {
         fields = form.fieldsJSON(of: task, content)

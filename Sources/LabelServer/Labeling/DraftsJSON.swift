@@ -4,7 +4,7 @@ import QuorumCore
 
 struct DraftsJSON: Codable, Sendable {
     /// The texts to verify, as in a served task.
-    let drafts: [String: JSONValue]
+    let drafts: [String: JSONTree]
     /// The answers that can no longer change.
     let committed: String?
 
@@ -12,7 +12,7 @@ struct DraftsJSON: Codable, Sendable {
         committed = offered.committed
         drafts = offered.texts.reduce(into: [:]) { drafts, entry in
             let lists = entry.value.map {
-                JSONValue.array(ShownOrder.shuffled($0, in: task, for: annotator).map(JSONValue.string))
+                JSONTree.array(ShownOrder.shuffled($0, in: task, for: annotator).map(JSONTree.string))
             }
             drafts[entry.key] = form[question: entry.key]?.each == nil ? lists.first ?? .array([]) : .array(lists)
         }

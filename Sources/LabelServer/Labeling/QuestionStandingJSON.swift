@@ -23,7 +23,7 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
         /// An explanation of its state.
         let reason: String
         /// Only if it is contested and has parts: what has a quorum (`draft`), and what is `undecided`.
-        let details: JSONValue?
+        let details: JSONTree?
     }
 
     /// Whether it is open, settled or contested.
@@ -41,7 +41,7 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
     /// The vote on each active element. Omitted without `each`.
     let elements: [Element]?
     /// Only for a contested question with parts: what has a quorum (`draft`), and what is `undecided`.
-    let details: JSONValue?
+    let details: JSONTree?
 
     static func all(of question: FormQuestion, in detail: TaskDetail, policy: QuorumPolicy) -> [String: Self] {
         let answers = detail.annotations.filter { !$0.isSetAside }.map { ($0.answer, $0.key) }
@@ -70,11 +70,11 @@ struct QuestionStandingJSON: Codable, Sendable, NamedSchema {
                 Element(
                     position: $0.element, state: $0.state, label: $0.label, support: $0.support, votes: $0.votes,
                     method: $0.method, reason: $0.reason,
-                    details: $0.state == .contested ? $0.details.map { JSONValue($0) } : nil)
+                    details: $0.state == .contested ? $0.details : nil)
             }
         }
         let differences = weakest.state == .contested && question.each == nil ? weakest.details : nil
-        details = differences.map { JSONValue($0) }
+        details = differences
         method = weakest.method
         guard undecided == nil else { return }
         var values = [String?](repeating: nil, count: (standings.last?.element ?? 0) + 1)

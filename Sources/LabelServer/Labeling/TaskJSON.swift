@@ -50,9 +50,9 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         /// The second text of a pair.
         @Nullable var b: String?
         /// The remaining columns of the imported row.
-        @Nullable var metadata: JSONValue?
+        @Nullable var metadata: JSONTree?
         /// The fields of a form by name, with a URL for each recording or picture. Empty ones are omitted.
-        var fields: [String: JSONValue]?
+        var fields: [String: JSONTree]?
     }
 
     struct Consensus: Codable, Sendable, NamedSchema {
@@ -119,7 +119,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
     /// Only for a contested task: the questions and parts that have a quorum, as an answer that may be unfinished.
     let agreed: String?
     /// Only for contested spans or sets of labels without a form: what has a quorum (`draft`), and what is `undecided`.
-    let details: JSONValue?
+    let details: JSONTree?
     /// The answers.
     let annotations: [Annotation]
 
@@ -140,7 +140,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
             let answers = detail.annotations.filter { !$0.isSetAside }.map { ($0.answer, $0.key) }
             let settled = detail.earlierLabel?.part(of: project.form)
             agreed = project.formQuestion.agreedParts(of: answers, policy: policy, settled: settled)
-            details = project.question.details(of: answers, policy: policy).map { JSONValue($0) }
+            details = project.question.details(of: answers, policy: policy)
         } else {
             agreed = nil
             details = nil
@@ -180,7 +180,7 @@ extension TaskJSON.Chunk {
             a = span.pair?.a
             b = span.pair?.b
         }
-        metadata = chunk.content.metadata.flatMap { try? JSONValue(parsing: Data($0.utf8)) }
+        metadata = chunk.content.metadata.flatMap { try? JSONTree(parsing: Data($0.utf8)) }
     }
 }
 

@@ -38,15 +38,15 @@ private struct PreferencesJSON: Codable, Sendable, NamedSchema {
     private static let maxNameLength = 40
 
     /// The user's settings of the pages, by name.
-    let preferences: [String: JSONValue]
+    let preferences: [String: JSONTree]
 
     /// A value that an earlier version stored beyond the depth limit is returned as its JSON text.
     init(stored: [String: String]) {
-        preferences = stored.mapValues { (try? JSONValue(parsing: Data($0.utf8))) ?? .string($0) }
+        preferences = stored.mapValues { (try? JSONTree(parsing: Data($0.utf8))) ?? .string($0) }
     }
 
     /// The values of a request in their stored form, with nil for those to remove.
-    static func changes(in body: JSONValue) throws -> [String: String?] {
+    static func changes(in body: JSONTree) throws -> [String: String?] {
         guard let fields = body.members else { throw DomainError.bodyIsNotAnObject }
         if let unknown = fields.keys.filter({ $0 != "preferences" }).min() { throw DomainError.unknownField(unknown) }
         guard let preferences = fields["preferences"]?.members else {
@@ -57,7 +57,7 @@ private struct PreferencesJSON: Codable, Sendable, NamedSchema {
                 "preferences",
                 "The name of a preference has 1 to \(Self.maxNameLength) lower-case letters, digits and hyphens.")
         }
-        return preferences.mapValues { $0 == .null ? nil : String(decoding: $0.json, as: UTF8.self) }
+        return preferences.mapValues { $0 == .null ? nil : $0.json }
     }
 
     private static func isName(_ name: String) -> Bool {

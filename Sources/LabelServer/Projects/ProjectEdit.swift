@@ -22,7 +22,7 @@ struct ProjectEdit {
     let auditDetail: String
 
     /// - Throws: `DomainError` that names an unknown or invalid field.
-    init(of before: Project, wording: QuestionWording, by patch: JSONValue) throws {
+    init(of before: Project, wording: QuestionWording, by patch: JSONTree) throws {
         guard var changes = patch.members else { throw DomainError.bodyIsNotAnObject }
         let current = try Self.document(of: before, wording)
         var settings = current.members ?? [:]
@@ -34,10 +34,11 @@ struct ProjectEdit {
                 settings[field] = nil
             }
         }
-        let (document, patch) = (JSONValue.object(settings), JSONValue.object(changes))
+        let (document, patch) = (JSONTree.object(settings), JSONTree.object(changes))
         try Self.check(patch, of: document)
         let merged = Self.droppingDescriptions(in: document, ofLabelsRemovedBy: patch).merged(with: patch)
-        let draft = try APIDecoder.decodeStrictly(ProjectDraft.self, from: Self.settings(merged, before).json)
+        let body = Data(Self.settings(merged, before).json.utf8)
+        let draft = try APIDecoder.decodeStrictly(ProjectDraft.self, from: body)
         let new = try draft.validated()
         guard [before.kind, .form].contains(new.kind) else { throw Self.changedKind }
         after = Project(new, in: before)
@@ -48,9 +49,9 @@ struct ProjectEdit {
     }
 
     /// The project's JSON without its read-only fields.
-    private static func document(of project: Project, _ wording: QuestionWording) throws -> JSONValue {
+    private static func document(of project: Project, _ wording: QuestionWording) throws -> JSONTree {
         let settings = try JSONSchema(of: ProjectDraft.self).fields ?? [:]
-        let json = try JSONValue(parsing: JSONEncoder.api.encode(ProjectJSON(project, wording: wording, for: .owner)))
+        let json = try JSONTree(parsing: JSONEncoder.api.encode(ProjectJSON(project, wording: wording, for: .owner)))
         return .object((json.members ?? [:]).filter { settings[$0.key] != nil })
     }
 
@@ -58,7 +59,7 @@ struct ProjectEdit {
         .invalid("kind", "The kind of a project cannot be changed; create another project.")
     }
 
-    private static func check(_ patch: JSONValue, of document: JSONValue) throws {
+    private static func check(_ patch: JSONTree, of document: JSONTree) throws {
         guard let changes = patch.members else { throw DomainError.bodyIsNotAnObject }
         // The members of the descriptions are labels, not settings.
         if let unknown = document.unknownMember(of: .object(changes.filter { $0.key != "label_descriptions" })) {
@@ -74,7 +75,7 @@ struct ProjectEdit {
         }
     }
 
-    private static func droppingDescriptions(in document: JSONValue, ofLabelsRemovedBy patch: JSONValue) -> JSONValue {
+    private static func droppingDescriptions(in document: JSONTree, ofLabelsRemovedBy patch: JSONTree) -> JSONTree {
         guard case .array(let labels) = patch.members?["labels"], var members = document.members else {
             return document
         }
@@ -85,7 +86,7 @@ struct ProjectEdit {
 
     /// The document as a valid `ProjectDraft`. Every project reports a normalisation, but only those with text answers
     /// accept one.
-    private static func settings(_ document: JSONValue, _ project: Project) -> JSONValue {
+    private static func settings(_ document: JSONTree, _ project: Project) -> JSONTree {
         var members = document.members ?? [:]
         if project.kind.answerShape != .text, members["normalisation"] == .array(normalisation(of: project)) {
             members["normalisation"] = nil
@@ -93,17 +94,17 @@ struct ProjectEdit {
         return .object(members)
     }
 
-    private static func normalisation(of project: Project) -> [JSONValue] {
-        project.policy.normalisation.names.map(JSONValue.string)
+    private static func normalisation(of project: Project) -> [JSONTree] {
+        project.policy.normalisation.names.map(JSONTree.string)
     }
 
-    private static func difference(from old: JSONValue, to new: JSONValue) throws -> String {
+    private static func difference(from old: JSONTree, to new: JSONTree) throws -> String {
         let (before, after) = (old.members ?? [:], new.members ?? [:])
         let changed = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
         let parts = ["before": before, "after": after].mapValues { members in
             var members = members.filter { changed.contains($0.key) }
             for field in freeTextFields where members[field] != nil { members[field] = .string("(text)") }
-            return JSONValue.object(members)
+            return JSONTree.object(members)
         }
         return String(decoding: try JSONEncoder.api.encode(parts), as: UTF8.self)
     }

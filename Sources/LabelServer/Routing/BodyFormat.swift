@@ -30,11 +30,11 @@ extension BodyFormat where Input: Decodable & Sendable {
     }
 }
 
-extension BodyFormat<JSONValue> {
+extension BodyFormat<JSONTree> {
     /// A JSON object of a type that holds arbitrary values. The handler validates it.
     static func freeForm(_ type: (some Decodable & Sendable).Type) -> Self {
         Self(description: BodyDescription(mediaType: jsonMediaType) { try JSONSchema(of: type) }) { request in
-            try JSONValue(parsing: await request.collectBody(as: jsonMediaType))
+            try JSONTree(parsing: await request.collectBody(as: jsonMediaType))
         }
     }
 
@@ -45,7 +45,7 @@ extension BodyFormat<JSONValue> {
             return .object(fields.filter { !immutable.contains($0.key) }, required: [])
         }
         return Self(description: description) { request in
-            try JSONValue(parsing: await request.collectBody(as: mergePatchMediaType))
+            try JSONTree(parsing: await request.collectBody(as: mergePatchMediaType))
         }
     }
 }

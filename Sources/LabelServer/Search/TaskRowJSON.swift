@@ -179,11 +179,11 @@ extension TaskRowJSON {
     /// The label's value for each question that is voted on.
     ///
     /// - Parameter partial: What is decided so far, for a task without a label.
-    func labels(in form: Form, of task: FoundTask, partial: String?) -> [JSONValue] {
+    func labels(in form: Form, of task: FoundTask, partial: String?) -> [JSONTree] {
         let label = (consensus?.label ?? partial).map { form.values(in: $0) }
         let given = task.detail.visibleAnswers
         return form.columnQuestions.map { question in
-            guard !question.isVoted else { return JSONValue(label?.members[question.name] ?? .null) }
+            guard !question.isVoted else { return label?.members[question.name]?.withShortestNumbers ?? .null }
             let comments = given.flatMap { form.values(in: $0.answer)[question] }.compactMap(\.self)
             return comments.isEmpty ? .null : .string(comments.joined(separator: "\n\n"))
         }

@@ -11,9 +11,9 @@ struct WebhookEdit: Codable, ConstrainedSchema {
     let paused: Bool
 
     /// - Throws: `DomainError` if the patch has an unknown field or removes one.
-    init(of webhook: Webhook, by patch: JSONValue) throws {
+    init(of webhook: Webhook, by patch: JSONTree) throws {
         guard let changes = patch.members else { throw DomainError.bodyIsNotAnObject }
-        let document = try JSONValue(parsing: JSONEncoder.api.encode(WebhookEdit(webhook)))
+        let document = try JSONTree(parsing: JSONEncoder.api.encode(WebhookEdit(webhook)))
         if let unknown = document.unknownMember(of: patch) {
             throw DomainError.invalid(
                 unknown, "A webhook has no editable field \"\(unknown.prefix(100))\"; use url, events or paused.")
@@ -21,7 +21,7 @@ struct WebhookEdit: Codable, ConstrainedSchema {
         if let removed = changes.first(where: { $0.value == .null })?.key {
             throw DomainError.invalid(removed, "The field \"\(removed)\" cannot be removed; set a new value instead.")
         }
-        self = try APIDecoder.decode(WebhookEdit.self, from: document.merged(with: patch).json)
+        self = try APIDecoder.decode(WebhookEdit.self, from: Data(document.merged(with: patch).json.utf8))
     }
 
     private init(_ webhook: Webhook) {

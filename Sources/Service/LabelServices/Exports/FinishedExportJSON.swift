@@ -10,7 +10,7 @@ package struct FinishedExportJSON: Codable, Sendable, NamedSchema {
     /// The format of the files.
     let format: String
     /// Its options. null after an erasure in the version, and for exports that predate these records.
-    @Nullable var options: [String: JSONValue]?
+    @Nullable var options: [String: JSONTree]?
     /// An absolute path, a URL, or a key prefix in the server's media storage.
     let destination: String
     /// The SHA-256 of its manifest. null for exports that predate these records.
@@ -28,7 +28,7 @@ package struct FinishedExportJSON: Codable, Sendable, NamedSchema {
     package init(_ export: FinishedExport) throws {
         id = export.id
         format = export.format
-        options = try export.options.flatMap { try JSONValue(parsing: Data($0.utf8)).members }
+        options = try export.options.flatMap { try JSONTree(parsing: Data($0.utf8)).members }
         destination = export.destination
         manifestSha256 = export.manifestSHA256
         verdict = export.verdict

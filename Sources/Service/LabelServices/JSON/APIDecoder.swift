@@ -1,5 +1,5 @@
 package import Foundation
-import QuorumCore
+package import QuorumCore
 
 /// Decodes request bodies: JSON with `snake_case` keys. Errors are `DomainError`s that name the invalid field.
 package enum APIDecoder {
@@ -35,9 +35,9 @@ package enum APIDecoder {
     }
 
     /// The member of the body that a decoder stands at, whatever its shape. Each call parses the whole body.
-    package static func value(at decoder: any Decoder) -> JSONValue? {
+    package static func value(at decoder: any Decoder) -> JSONTree? {
         guard let bodyKey, let body = decoder.userInfo[bodyKey] as? Data else { return nil }
-        return decoder.codingPath.reduce(try? JSONValue(parsing: body)) { $0?.members?[$1.snakeCaseName] }
+        return decoder.codingPath.reduce(try? JSONTree(parsing: body)) { $0?.members?[$1.snakeCaseName] }
     }
 
     package static func checkDepth(of body: Data) throws {

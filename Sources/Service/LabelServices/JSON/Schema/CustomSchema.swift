@@ -51,7 +51,7 @@ extension Identifier: CustomSchema {
     package static var placeholder: Self { Self(1) }
 }
 
-extension JSONValue: CustomSchema {
+extension JSONTree: CustomSchema {
     package static var schema: JSONSchema { .any }
     package static var placeholder: Self { .null }
 }
