@@ -83,7 +83,7 @@ import Testing
 
     @Test func namesCannotBreakTheCard() throws {
         let card = try card(of: [Samples.example()], name: "a\n---\u{85}<b> [\"c\"](d)")
-        #expect(card.header.contains(#"pretty_name: "a\n---\x85<b> [\"c\"](d) v1""#))
+        #expect(card.header.contains(#"pretty_name: "a\n---\N<b> [\"c\"](d) v1""#))
         #expect(card.body.hasPrefix(##"# a --- &lt;b> \["c"\](d), version v1"##))
     }
 

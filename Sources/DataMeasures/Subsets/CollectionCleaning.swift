@@ -13,7 +13,7 @@ package final class CollectionCleaning {
     private let joinsSimilar: Bool
     private let inInputFormat: Bool
     private let staged: StagedFolder
-    private var configurations: [(name: String, lines: [String])] = []
+    private var configurations: [(name: String, settings: [YAMLNode.Member])] = []
     private var names: Set<String> = []
     private var leaked: [Int: Set<RowAddress>] = [:]
     private var seenSplits: Set<String> = []

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import YAMLFiles
 
 /// Column types as Hugging Face `datasets` features, in the spelling that versions 2 to 5 all read the same way.
 ///
@@ -40,8 +41,8 @@ struct HuggingFaceFeatures: Sendable {
     /// The value of the `huggingface` key in the metadata of a Parquet or Arrow file.
     var footer: String { #"{"info":{"features":\#(json)}}"# }
 
-    /// The lines under `features:` in a dataset card.
-    var yaml: [String] { Self.yaml(of: fields) }
+    /// The value of `features` in a dataset card.
+    var yaml: YAMLNode { Self.yaml(of: fields) }
 
     private static func json(_ feature: Feature) -> String {
         switch feature {
@@ -60,22 +61,24 @@ struct HuggingFaceFeatures: Sendable {
         }
     }
 
-    private static func yaml(of fields: [ColumnField]) -> [String] {
-        fields.flatMap { ["- name: \(YAML.quoted($0.name))"] + YAML.indented(yaml(Feature($0.type))) }
+    private static func yaml(of fields: [ColumnField]) -> YAMLNode {
+        .list(fields.map { .mapping([("name", .quoted($0.name)), yaml(Feature($0.type))]) })
     }
 
-    private static func yaml(_ feature: Feature) -> [String] {
+    private static func yaml(_ feature: Feature) -> YAMLNode.Member {
         switch feature {
-        case .value(let dtype): ["dtype: \(dtype)"]
-        case .sequence(.value(let dtype)): ["sequence: \(dtype)"]
-        case .sequence(let element): ["sequence:"] + YAML.indented(yaml(element))
-        case .structure(let fields): ["struct:"] + yaml(of: fields)
-        case .structureList(let fields): ["list:"] + yaml(of: fields)
-        case .audio(let rate?): ["dtype:", "  audio:", "    sampling_rate: \(rate)"]
-        case .audio(nil): ["dtype: audio"]
-        case .image: ["dtype: image"]
+        case .value(let dtype): return ("dtype", .scalar(dtype))
+        case .sequence(.value(let dtype)): return ("sequence", .scalar(dtype))
+        case .sequence(let element): return ("sequence", .mapping([yaml(element)]))
+        case .structure(let fields): return ("struct", yaml(of: fields))
+        case .structureList(let fields): return ("list", yaml(of: fields))
+        case .audio(let rate?): return ("dtype", .mapping([("audio", .mapping([("sampling_rate", .integer(rate))]))]))
+        case .audio(nil): return ("dtype", .scalar("audio"))
+        case .image: return ("dtype", .scalar("image"))
         case .array(let dtype, let shape):
-            ["dtype:", "  array\(shape.count)_d:", "    shape: \(list(shape))", "    dtype: \(dtype)"]
+            let lengths = shape.map { length in length.map { YAMLNode.integer($0) } ?? YAMLNode(content: .null) }
+            let array = YAMLNode.mapping([("shape", .flowList(lengths)), ("dtype", .scalar(dtype))])
+            return ("dtype", .mapping([("array\(shape.count)_d", array)]))
         }
     }
 

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import YAMLFiles
 
 /// What the dataset card and the Croissant metadata need to know about a format's files.
 struct FormatLayout: Sendable {
@@ -12,8 +13,8 @@ struct FormatLayout: Sendable {
     var files: [File] = []
     /// The glob for all files of a split; nil if `datasets.load_dataset` cannot read the export.
     var dataFilesPattern: (@Sendable (Split) -> String)?
-    /// Arguments for the `datasets` loader, as lines of YAML.
-    var loaderOptions: [String] = []
+    /// Arguments for the `datasets` loader.
+    var loaderOptions: [YAMLNode.Member] = []
     /// The columns that `load_dataset` returns. The card declares them, so that the first rows do not decide the types.
     var loadedFields: [ColumnField]?
     /// The glob for the files that hold a split's `columns`; nil unless Croissant readers can parse them as tables.

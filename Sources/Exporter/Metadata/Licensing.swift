@@ -1,3 +1,5 @@
+internal import YAMLFiles
+
 /// The licences of all sources of an export.
 struct Licensing {
     static let fileName = "LICENSE"
@@ -21,12 +23,12 @@ struct Licensing {
     /// The licence that covers every source, if there is one.
     private var shared: Licence? { licences.count == 1 && unlicensedSources == 0 ? licences[0] : nil }
 
-    /// The lines for the dataset card's header.
-    var yaml: [String] {
-        if licences.isEmpty { return ["license: unknown"] }
-        if let id = shared?.hubID { return ["license: \(id)"] }
-        let name = shared.map { YAML.quoted(Self.slug($0.text)) } ?? "mixed"
-        return ["license: other", "license_name: \(name)", "license_link: \(Self.fileName)"]
+    /// The members of the dataset card's header.
+    var cardMembers: [YAMLNode.Member] {
+        if licences.isEmpty { return [("license", .scalar("unknown"))] }
+        if let id = shared?.hubID { return [("license", .scalar(id))] }
+        let name = shared.map { YAMLNode.quoted(Self.slug($0.text)) } ?? .scalar("mixed")
+        return [("license", .scalar("other")), ("license_name", name), ("license_link", .scalar(Self.fileName))]
     }
 
     /// The URLs for Croissant. Terms without a URL of their own point to the licence file.

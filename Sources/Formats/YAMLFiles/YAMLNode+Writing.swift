@@ -6,6 +6,15 @@ extension YAMLNode {
 
     package func yaml() throws -> String { try Yams.serialize(node: node, width: 110, allowUnicode: true) }
 
+    /// The value in block style, for other tools to read. No scalar spans lines, and every key stays a text.
+    package var blockYAML: String {
+        do {
+            return try Yams.serialize(node: blockNode, width: -1, allowUnicode: true)
+        } catch {
+            preconditionFailure("LibYAML refuses only invalid UTF-8, which no string holds: \(error)")
+        }
+    }
+
     /// A value in block style, with sorted keys.
     package static func yaml(encoding value: some Encodable) throws -> String {
         let encoder = YAMLEncoder()
@@ -38,13 +47,29 @@ extension YAMLNode {
     private var node: Node {
         switch content {
         case .null: return Node("null", Tag(.null))
-        case .scalar(let text): return Self.node(text)
+        case .scalar(let text): return style == .quoted ? Node(text, Tag(.str), .doubleQuoted) : Self.node(text)
         case .list(let elements): return Node(elements.map(\.node), Tag(.seq), .flow)
         case .mapping(let members):
             let isFlat = members.allSatisfy { $0.value.text != nil }
             let pairs: [(Node, Node)] = members.map { (Self.node($0.key), $0.value.node) }
             return Node(pairs, Tag(.map), isFlat ? .flow : .block)
         }
+    }
+
+    private var blockNode: Node {
+        switch content {
+        case .null, .scalar: return node
+        case .list(let elements): return Node(elements.map(\.blockNode), Tag(.seq), style == .flow ? .flow : .block)
+        case .mapping(let members):
+            let pairs: [(Node, Node)] = members.map { (Self.keyNode($0.key), $0.value.blockNode) }
+            return Node(pairs, Tag(.map), .block)
+        }
+    }
+
+    /// Quotes a key unless it is a name in snake case that no version of YAML takes for another type.
+    private static func keyNode(_ key: String) -> Node {
+        let isName = key.wholeMatch(of: /[a-z][a-z0-9_]+/) != nil && Bool(key) == nil
+        return isName ? node(key) : quoted(key).node
     }
 
     private static func node(_ text: String) -> Node {

@@ -1,8 +1,8 @@
 /// A value in a YAML file as it is written. Scalars stay text, so that values such as `no` and `007` keep their form.
-package struct YAMLNode {
+package struct YAMLNode: Sendable {
     package typealias Member = (key: String, value: YAMLNode)
 
-    package enum Content {
+    package enum Content: Sendable {
         case null
         case scalar(String)
         case list([YAMLNode])
@@ -10,14 +10,24 @@ package struct YAMLNode {
     }
 
     /// Where a value was written, for error messages.
-    package enum Origin {
+    package enum Origin: Sendable {
         case inferred
         case line(Int)
         case option(String)
     }
 
+    /// How a value is to be written, where the writer must not choose.
+    enum Style: Sendable {
+        case automatic
+        /// A scalar in double quotes.
+        case quoted
+        /// A list within one line.
+        case flow
+    }
+
     package var content: Content
     package var origin: Origin
+    private(set) var style = Style.automatic
 
     package init(content: Content, origin: Origin = .inferred) {
         self.content = content
@@ -28,6 +38,22 @@ package struct YAMLNode {
     package static func list(_ elements: [YAMLNode]) -> YAMLNode { YAMLNode(content: .list(elements)) }
     package static func mapping(_ members: [Member]) -> YAMLNode { YAMLNode(content: .mapping(members)) }
     package static func number(_ value: Double) -> YAMLNode { .scalar(value.numeral) }
+    package static func integer(_ value: some BinaryInteger) -> YAMLNode { .scalar(String(value)) }
+    package static func bool(_ value: Bool) -> YAMLNode { .scalar(String(value)) }
+
+    /// A scalar that every reader takes for a text, even `no` or `1:30`. Users' text needs this in files for other tools.
+    package static func quoted(_ text: String) -> YAMLNode {
+        var node = scalar(text)
+        node.style = .quoted
+        return node
+    }
+
+    /// A list that is written within one line.
+    package static func flowList(_ elements: [YAMLNode]) -> YAMLNode {
+        var node = list(elements)
+        node.style = .flow
+        return node
+    }
 
     /// 0 for a value that is not from a file.
     package var line: Int { if case .line(let line) = origin { line } else { 0 } }

@@ -10,12 +10,17 @@ struct CleanCard {
 
     let plan: CleanPlan
     let format: CleanFormat
-    /// The arguments of the loader, as lines of YAML. Those for delimited files are pandas'.
-    let options: [String]
+    /// The arguments of the loader. Those for delimited files are pandas'.
+    let options: [YAMLNode.Member]
 
-    /// The option that declares the columns' types, as lines of YAML.
-    static func features(_ columns: [(name: String, type: String)]) -> [String] {
-        ["features:"] + columns.flatMap { ["- name: " + YAMLNode.quoted($0.name), "  dtype: " + $0.type] }
+    /// The option that declares the columns' types.
+    static func features(_ columns: [(name: String, type: YAMLNode)]) -> YAMLNode.Member {
+        ("features", fields(columns))
+    }
+
+    /// The names and types of columns, or of the members of a structure.
+    static func fields(_ fields: [(name: String, type: YAMLNode)]) -> YAMLNode {
+        .list(fields.map { .mapping([("name", .quoted($0.name)), ("dtype", $0.type)]) })
     }
 
     /// Returns nil if `load_dataset` reads the folder correctly without a card, or does not know its format.
@@ -29,10 +34,11 @@ struct CleanCard {
             body: "Cleaned with Quorum. `changes.csv` lists the rows that were dropped or moved.")
     }
 
-    /// A card with the lines of each configuration.
-    static func text(configurations: [(name: String, lines: [String])], body: String) -> String {
-        let entries = configurations.flatMap { ["- config_name: " + YAMLNode.quoted($0)] + $1.map { "  " + $0 } }
-        return (["---", "configs:"] + entries + ["---", "", body, ""]).joined(separator: "\n")
+    /// A card with the settings of each configuration.
+    static func text(configurations: [(name: String, settings: [YAMLNode.Member])], body: String) -> String {
+        let entries = configurations.map { YAMLNode.mapping([("config_name", .quoted($0.name))] + $0.settings) }
+        let header = YAMLNode.mapping([("configs", .list(entries))])
+        return "---\n\(header.blockYAML)---\n\n\(body)\n"
     }
 
     /// The paths of a card are glob patterns.
@@ -43,29 +49,21 @@ struct CleanCard {
     /// `datasets` refuses a split without rows.
     private var splits: [String] { zip(plan.splits, plan.rows).filter { !$1.isEmpty }.map(\.0) }
 
-    /// The lines of the configuration that reads a folder with the finished splits.
+    /// The settings of the configuration that reads a folder with the finished splits.
     ///
     /// - Parameter prefix: The path from the card to that folder, with a final slash.
-    func configuration(describing folder: String, prefix: String = "") throws(DatasetError) -> [String] {
-        var files: [String] = []
+    func configuration(describing folder: String, prefix: String = "") throws(DatasetError) -> [YAMLNode.Member] {
+        var files: [YAMLNode] = []
         // `datasets` caches a folder under its name and this configuration, without looking at the files.
         var hash = SHA256()
         for split in splits {
             let name = "\(split).\(format.rawValue)"
             // `datasets` allows no hyphen in the name of a split.
-            files += [
-                "- split: " + YAMLNode.quoted(split.replacing("-", with: "_")),
-                "  path: " + YAMLNode.inline(Self.escaped(prefix) + name),
-            ]
+            let splitName = split.replacing("-", with: "_")
+            files.append(.mapping([("split", .quoted(splitName)), ("path", .quoted(Self.escaped(prefix) + name))]))
             hash.update(data: Array("\(try DataFile.sha256(of: folder + "/" + name))  \(name)\n".utf8))
         }
-        return ["description: sha256-\(hash.finalize().hexadecimal)", "data_files:"] + files + options
+        return [("description", .scalar("sha256-\(hash.finalize().hexadecimal)")), ("data_files", .list(files))]
+            + options
     }
-}
-
-extension YAMLNode {
-    /// Like `inline`, but a text of digits stays a text.
-    static func quoted(_ text: String) -> String { Int(text)?.description == text ? "\"\(text)\"" : inline(text) }
-
-    static func quoted(_ texts: [String]) -> String { "[" + texts.map(quoted).joined(separator: ", ") + "]" }
 }

@@ -3,6 +3,7 @@ internal import DurableFiles
 internal import Foundation
 internal import QuorumCore
 internal import TableIO
+internal import YAMLFiles
 
 /// Writes the splits of a cleaned folder. It copies the records if it can, and otherwise writes rows from their cells.
 struct SplitWriter {
@@ -16,8 +17,8 @@ struct SplitWriter {
     private var whole: [Dataset.Split]
     /// Notes on what could not be written as it came in.
     private(set) var notes: Set<String> = []
-    /// The arguments that `load_dataset` needs, as lines of YAML.
-    private(set) var loaderOptions: [String] = []
+    /// The arguments that `load_dataset` needs.
+    private(set) var loaderOptions: [YAMLNode.Member] = []
 
     init(
         _ plan: CleanPlan, _ input: Dataset, as format: CleanFormat, in staged: borrowing StagedFolder,
@@ -209,7 +210,7 @@ struct SplitWriter {
     /// - Parameter name: A column whose type `datasets` cannot infer.
     private mutating func declareTypes(because name: String) {
         if let types = JSONLoading.types(of: whole) {
-            loaderOptions += CleanCard.features(types)
+            loaderOptions.append(CleanCard.features(types))
         } else {
             notes.insert(
                 "the first rows do not show the type of '\(name)', so load_dataset may need the argument features")

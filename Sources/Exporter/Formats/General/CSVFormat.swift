@@ -1,5 +1,6 @@
 internal import QuorumCore
 internal import TableIO
+internal import YAMLFiles
 
 /// One CSV file per split with the exact texts, and a copy for spreadsheets.
 ///
@@ -32,8 +33,10 @@ struct CSVFormat: DatasetFormat {
             ],
             dataFilesPattern: { Self.path(of: $0) },
             // Otherwise the loader reads the text "NA" as missing, and "007" as a number.
-            loaderOptions: ["keep_default_na: false", #"na_values: [""]"#, "features:"]
-                + HuggingFaceFeatures(columns).yaml,
+            loaderOptions: [
+                ("keep_default_na", .bool(false)), ("na_values", .flowList([.quoted("")])),
+                ("features", HuggingFaceFeatures(columns).yaml),
+            ],
             loadedFields: columns.map(\.field), tablePattern: { Self.path(of: $0) },
             notes: ["Lists are written as JSON."],
             usage: """

@@ -1,28 +1,36 @@
 internal import QuorumCore
+internal import YAMLFiles
 
 extension DatasetCard {
     /// The YAML between the card's two `---` lines.
     var header: String {
-        var lines = export.licensing.yaml + YAML.list("language", export.languageCodes)
-        lines.append("pretty_name: \(YAML.quoted(export.name))")
         let taught = export.view.subject.chats == nil ? project.questions.filter(\.isVoted).map(\.kind) : [.text]
-        lines +=
-            YAML.list("task_categories", Set(taught.map(taskCategory)).sorted())
-            + YAML.list("size_categories", [sizeCategory])
-        lines += configs + datasetInfo
-        return lines.joined(separator: "\n") + "\n"
+        var header = YAMLNode.mapping(export.licensing.cardMembers)
+        header["language"] = list(of: export.languageCodes)
+        header["pretty_name"] = .quoted(export.name)
+        header["task_categories"] = list(of: Set(taught.map(taskCategory)).sorted())
+        header["size_categories"] = list(of: [sizeCategory])
+        header["configs"] = configs
+        // The Hub's viewer would guess at the files of a format that it cannot read.
+        if layout.dataFilesPattern == nil { header["viewer"] = .bool(false) }
+        header["dataset_info"] = datasetInfo
+        return header.blockYAML
     }
 
-    private var configs: [String] {
-        // The Hub's viewer would guess at the files of a format that it cannot read.
-        guard let pattern = layout.dataFilesPattern else { return ["viewer: false"] }
-        let files = survey.nonEmptySplits.flatMap {
-            ["- split: \($0.rawValue)", "  path: \(YAML.quoted(pattern($0)))"]
+    private func list(of texts: [String]) -> YAMLNode? { texts.isEmpty ? nil : .list(texts.map(YAMLNode.quoted)) }
+
+    private var configs: YAMLNode? {
+        guard let pattern = layout.dataFilesPattern else { return nil }
+        let files = survey.nonEmptySplits.map { split in
+            YAMLNode.mapping([("split", .scalar(split.rawValue)), ("path", .quoted(pattern(split)))])
         }
-        // `datasets` caches a folder under its name and this configuration, without looking at the files.
-        let description = "description: sha256-\(export.dataHash)"
-        return ["configs:", "- config_name: default"]
-            + YAML.indented([description, "data_files:"] + files + layout.loaderOptions)
+        let members: [YAMLNode.Member] = [
+            ("config_name", .scalar("default")),
+            // `datasets` caches a folder under its name and this configuration, without looking at the files.
+            ("description", .scalar("sha256-\(export.dataHash)")),
+            ("data_files", .list(files)),
+        ]
+        return .list([.mapping(members + layout.loaderOptions)])
     }
 
     private func taskCategory(of kind: TaskKind) -> String {
@@ -50,18 +58,19 @@ extension DatasetCard {
     }
 
     /// The column types and split sizes.
-    private var datasetInfo: [String] {
-        guard let fields = layout.loadedFields else { return [] }
-        var lines = ["dataset_info:", "  features:"] + YAML.indented(HuggingFaceFeatures(fields: fields).yaml)
-        lines.append("  splits:")
-        for (split, statistics) in splits {
-            lines += [
-                "  - name: " + split.rawValue, "    num_bytes: \(statistics.payload)",
-                "    num_examples: \(statistics.rows)",
-            ]
+    private var datasetInfo: YAMLNode? {
+        guard let fields = layout.loadedFields else { return nil }
+        let sizes = splits.map { split, statistics in
+            YAMLNode.mapping([
+                ("name", .scalar(split.rawValue)), ("num_bytes", .integer(statistics.payload)),
+                ("num_examples", .integer(statistics.rows)),
+            ])
         }
-        lines.append("  download_size: \(export.shards.reduce(0) { $0 + $1.bytes })")
-        lines.append("  dataset_size: \(splits.reduce(0) { $0 + $1.statistics.payload })")
-        return lines
+        let downloadSize = export.shards.reduce(0) { $0 + $1.bytes }
+        let datasetSize = splits.reduce(0) { $0 + $1.statistics.payload }
+        return .mapping([
+            ("features", HuggingFaceFeatures(fields: fields).yaml), ("splits", .list(sizes)),
+            ("download_size", .integer(downloadSize)), ("dataset_size", .integer(datasetSize)),
+        ])
     }
 }

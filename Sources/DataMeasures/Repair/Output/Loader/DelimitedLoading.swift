@@ -49,8 +49,8 @@ struct DelimitedLoading {
     private var columns: [PandasColumn] = []
     private var hasShortRows = false
     private var hasBlankRows = false
-    /// The arguments of the loader, as lines of YAML.
-    private(set) var options: [String] = []
+    /// The arguments of the loader.
+    private(set) var options: [YAMLNode.Member] = []
     /// Whether a cell has the character U+0000, at which pandas cuts it off in any dialect.
     private(set) var hasNullCharacters = false
 
@@ -141,12 +141,12 @@ struct DelimitedLoading {
 
     // MARK: - Options
 
-    private func layoutOptions() throws(Obstacle) -> [String] {
+    private func layoutOptions() throws(Obstacle) -> [YAMLNode.Member] {
         guard let first = headers.first else { return [] }
         guard headers.allSatisfy({ $0.recordCount == first.recordCount }) else { throw .dialect }
         let usesHeader = headers.allSatisfy { $0.inferredNames != nil }
         let skipped = first.recordCount - (usesHeader ? 1 : 0)
-        var options = skipped > 0 ? ["skiprows: \(skipped)"] : []
+        var options: [YAMLNode.Member] = skipped > 0 ? [("skiprows", .integer(skipped))] : []
         var loadedNames: [String: String] = [:]
         if usesHeader {
             for header in headers { loadedNames.merge(zip(header.names, header.inferredNames!)) { name, _ in name } }
@@ -154,24 +154,27 @@ struct DelimitedLoading {
             guard headers.allSatisfy({ $0.names == first.names }) else { throw .differentColumns }
             // Given names, pandas refuses a block of rows that are all short.
             guard !hasShortRows else { throw .dialect }
-            options.append("column_names: " + YAMLNode.quoted(first.names))
+            options.append(("column_names", .flowList(first.names.map(YAMLNode.quoted))))
         }
-        if hasBlankRows { options.append("skip_blank_lines: false") }
+        if hasBlankRows { options.append(("skip_blank_lines", .bool(false))) }
         return try options + valueOptions(names: columns.map { loadedNames[$0.name] ?? $0.name })
     }
 
     /// - Parameter names: What pandas calls each of `columns`.
-    private func valueOptions(names: [String]) throws(Obstacle) -> [String] {
-        var options: [String] = []
+    private func valueOptions(names: [String]) throws(Obstacle) -> [YAMLNode.Member] {
+        var options: [YAMLNode.Member] = []
         if columns.contains(where: \.needsMissingValues) {
-            options += ["keep_default_na: false", "na_values:"]
-            options += zip(names, columns).map { "  \(YAMLNode.quoted($0)): \(YAMLNode.quoted($1.missingValues))" }
+            let missingValues = zip(names, columns).map { name, column -> YAMLNode.Member in
+                (name, .flowList(column.missingValues.map(YAMLNode.quoted)))
+            }
+            options += [("keep_default_na", .bool(false)), ("na_values", .mapping(missingValues))]
         }
         let needsTypes = columns.contains(where: \.needsType)
         // Without declared types, later splits may lack some columns of the first.
         guard headers.prefix(needsTypes ? .max : 1).allSatisfy({ $0.names.count == columns.count }) else {
             throw .differentColumns
         }
-        return options + (needsTypes ? CleanCard.features(Array(zip(names, columns.map(\.type)))) : [])
+        if needsTypes { options.append(CleanCard.features(zip(names, columns).map { ($0, .scalar($1.type)) })) }
+        return options
     }
 }

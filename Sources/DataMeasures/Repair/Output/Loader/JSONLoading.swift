@@ -62,9 +62,9 @@ enum JSONLoading {
         }
     }
 
-    /// The type of each column in `datasets`, as YAML. Nil if a column has values of several types.
-    static func types(of input: [Dataset.Split]) -> [(name: String, type: String)]? {
-        var declared: [(name: String, type: String)] = []
+    /// The type of each column in `datasets`. Nil if a column has values of several types.
+    static func types(of input: [Dataset.Split]) -> [(name: String, type: YAMLNode)]? {
+        var declared: [(name: String, type: YAMLNode)] = []
         for name in names(in: input) {
             let columns = input.compactMap { $0.original(name) }.filter(\.hasValues)
             guard let type = columns.contains(where: \.isNested) ? nestedType(of: columns) : plainType(of: columns)
@@ -74,28 +74,27 @@ enum JSONLoading {
         return declared
     }
 
-    private static func plainType(of columns: [Column]) -> String? {
+    private static func plainType(of columns: [Column]) -> YAMLNode? {
         var types = Set(columns.map(type))
         if types == ["int64", "float64"] { types = ["float64"] }
-        return types.count <= 1 ? types.first ?? "string" : nil
+        guard types.count <= 1, let name = types.first ?? "string" else { return nil }
+        return .scalar(name)
     }
 
-    private static func nestedType(of columns: [Column]) -> String? {
+    private static func nestedType(of columns: [Column]) -> YAMLNode? {
         (try? NestedParquetFile.type(of: columns)).flatMap { $0.hasText ? nil : yaml(of: $0) }
     }
 
-    private static func yaml(of type: NestedType) -> String {
+    private static func yaml(of type: NestedType) -> YAMLNode {
         switch type {
-        case .bool: return "bool"
-        case .integer, .wideInteger: return "int64"
-        case .real: return "float64"
-        case .unknown, .string, .mixed: return "string"
-        case .list(let element): return "{list: {dtype: \(yaml(of: element))}}"
+        case .bool: return .scalar("bool")
+        case .integer, .wideInteger: return .scalar("int64")
+        case .real: return .scalar("float64")
+        case .unknown, .string, .mixed: return .scalar("string")
+        case .list(let element): return .mapping([("list", .mapping([("dtype", yaml(of: element))]))])
         case .structure(let members):
-            let fields = members.map { key, type in
-                "{name: \(YAMLNode.quoted(String(decoding: key, as: UTF8.self))), dtype: \(yaml(of: type))}"
-            }
-            return "{struct: [\(fields.joined(separator: ", "))]}"
+            let fields = members.map { key, type in (name: String(decoding: key, as: UTF8.self), type: yaml(of: type)) }
+            return .mapping([("struct", CleanCard.fields(fields))])
         }
     }
 

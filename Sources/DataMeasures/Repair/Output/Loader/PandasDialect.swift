@@ -34,21 +34,21 @@ struct PandasDialect {
         skipsInitialSpaces = dialect.isPadded
     }
 
-    /// The arguments that differ from the defaults for `format`, as lines of YAML.
-    func options(for format: CleanFormat) -> [String] {
-        var options: [String] = []
+    /// The arguments that differ from the defaults for `format`.
+    func options(for format: CleanFormat) -> [YAMLNode.Member] {
+        var options: [YAMLNode.Member] = []
         switch separator {
         case .long(let long):
             let pattern = long == .spaces ? " {2,}" : long.rawValue.replacing("|", with: "[|]")
-            return ["sep: '\(pattern)'", "engine: python"]
-        case .blanks: options.append(#"sep: '\s+'"#)
+            return [("sep", .quoted(pattern)), ("engine", .scalar("python"))]
+        case .blanks: options.append(("sep", .quoted(#"\s+"#)))
         case .byte(format == .tsv ? .tab : .comma): break
-        case .byte(let byte): options.append("sep: " + YAMLNode.quoted(String(Unicode.Scalar(byte))))
+        case .byte(let byte): options.append(("sep", .quoted(String(Unicode.Scalar(byte)))))
         }
-        if skipsInitialSpaces { options.append("skipinitialspace: true") }
-        if quote == nil { options.append("quoting: 3") }
-        if quote == .apostrophe { options.append(#"quotechar: "'""#) }
-        if hasEscapes { options.append(#"escapechar: '\'"#) }
+        if skipsInitialSpaces { options.append(("skipinitialspace", .bool(true))) }
+        if quote == nil { options.append(("quoting", .integer(3))) }
+        if quote == .apostrophe { options.append(("quotechar", .quoted("'"))) }
+        if hasEscapes { options.append(("escapechar", .quoted("\\"))) }
         return options
     }
 

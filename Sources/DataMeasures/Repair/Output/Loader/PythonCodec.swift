@@ -1,4 +1,5 @@
 internal import TableIO
+internal import YAMLFiles
 
 /// The codec with which Python decodes a file as Quorum did.
 struct PythonCodec {
@@ -33,8 +34,8 @@ struct PythonCodec {
         if scalars.contains(where: { $0 == letter || Self.isUnportable($0) }) { return nil }
     }
 
-    /// The argument of the loader as a line of YAML, unless the codec is the default.
-    var options: [String] { name == "utf-8" ? [] : ["encoding: \(name)"] }
+    /// The argument of the loader, unless the codec is the default.
+    var options: [YAMLNode.Member] { name == "utf-8" ? [] : [("encoding", .scalar(name))] }
 
     /// Converts a file's content to UTF-8 without a byte order mark. Returns nil if the content is invalid.
     static func text(of content: [UInt8], in encoding: String) -> [UInt8]? {
