@@ -46,7 +46,7 @@ package struct HTTPRetry: Sendable {
     /// The wait that a `Retry-After` header asks for (RFC 9110, section 10.2.3), or nil if the text is neither a number
     /// of seconds nor a date.
     package static func requestedDelay(_ text: String, now: Timestamp? = nil) -> Duration? {
-        if !text.isEmpty, text.utf8.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) {
+        if !text.isEmpty, text.utf8.allSatisfy({ $0.isASCIIDigit }) {
             return .seconds(Int32(text) ?? .max)
         }
         let now = now.map { Double($0.milliseconds) / 1000 } ?? Date.now.timeIntervalSince1970

@@ -1,8 +1,7 @@
+internal import QuorumCore
+
 /// ASCII character classes. Wrapping subtraction tests a range in one comparison; setting bit 5 lowercases a letter.
 extension UInt8 {
-    @inline(__always)
-    var isASCIIDigit: Bool { self &- 0x30 < 10 }
-
     @inline(__always)
     var isASCIIUppercase: Bool { self &- 0x41 < 26 }
 

@@ -1,5 +1,6 @@
 internal import CICU
 internal import CoreAlgorithms
+internal import QuorumCore
 
 /// Splits text into words: segments between UAX #29 word boundaries that contain a letter or digit.
 ///

@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// A word or a part of one as a file has it. It may lack times, and may differ from the text in case and punctuation.
 struct TimedPiece {
@@ -197,7 +198,7 @@ extension Sequence<Unicode.Scalar> {
         compactMap { scalar in
             if scalar.isASCII {
                 let byte = UInt8(scalar.value)
-                return byte.isLetter ? Unicode.Scalar(byte | 0x20) : byte.isDigit ? scalar : nil
+                return byte.isLetter ? Unicode.Scalar(byte | 0x20) : byte.isASCIIDigit ? scalar : nil
             }
             guard scalar.properties.isAlphabetic || scalar.properties.numericType != nil else { return nil }
             return scalar.properties.lowercaseMapping.unicodeScalars.first

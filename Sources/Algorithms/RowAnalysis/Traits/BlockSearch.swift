@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import Foundation
+internal import QuorumCore
 
 /// Finds ranges of rows that differ from the rest of their file, as a batch from another source does.
 package struct BlockSearch {
@@ -93,7 +94,7 @@ package struct BlockSearch {
     private static func changesIfSorted(_ column: TraitColumn) -> [Int]? {
         let stems =
             column.kind == .phrase
-            ? column.texts.map { $0.filter { !(0x30...0x39).contains($0) }.digest } : column.codes.map(UInt64.init)
+            ? column.texts.map { $0.filter { !$0.isASCIIDigit }.digest } : column.codes.map(UInt64.init)
         let changes = stems.indices.dropFirst().filter { stems[$0] != stems[$0 - 1] }
         return !changes.isEmpty && 8 * changes.count <= stems.count && 5 * changes.count <= 6 * KeyNumbers(stems).count
             ? changes : nil

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A length at which texts were cut off: far more of them have it than have the lengths around it.
 package struct CutLength: Codable, Sendable {
     package enum Unit: String, CaseIterable, Codable, Sendable {
@@ -50,7 +52,7 @@ package struct CutLength: Codable, Sendable {
         let ellipses = ["...", "…"].map { Array($0.utf8) }
         if 2 * texts.count(where: { ellipses.contains(Array($0.suffix(3))) }) > texts.count { return true }
         let endings = Dictionary(texts.map { ($0.last!, 1) }, uniquingKeysWith: +)
-        let digits = texts.count { (0x30...0x39).contains($0.last!) }
+        let digits = texts.count { $0.last!.isASCIIDigit }
         return 2 * max(digits, endings.values.max()!) <= texts.count
     }
 }

@@ -1,4 +1,5 @@
 internal import CoreAlgorithms
+internal import QuorumCore
 
 /// Computes the key that the spellings of one value share: the lowercased text without whitespace and common
 /// punctuation. A separator between digits becomes one space, so that `1/21` differs from `12/1`.
@@ -40,7 +41,7 @@ package struct SpellingKeys {
             }
             // A leading minus changes the value, but a hyphen between letters does not.
             let byte = text[start] == UInt8(ascii: "-") && key.isEmpty ? text[start] : folded[Int(text[start])]
-            if followsSeparator, Self.isDigit(byte), key.last.map(Self.isDigit) == true { key.append(0x20) }
+            if followsSeparator, byte.isASCIIDigit, key.last?.isASCIIDigit == true { key.append(0x20) }
             if byte != 0 { key.append(byte) }
             followsSeparator = byte == 0
         }
@@ -53,6 +54,4 @@ package struct SpellingKeys {
         }
         for byte in lowercased[number] { key.append(byte) }
     }
-
-    private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 }

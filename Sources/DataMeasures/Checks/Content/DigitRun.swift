@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A run of digit groups with one or two separator characters between them, such as `(555) 123-4567`.
 struct DigitRun {
     /// The maximum number of digits in an international phone number (E.164).

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Detects IBANs and national identifiers by their format and check digits.
 enum IdentityNumber {
     /// Lengths of IBANs by country (the registry of ISO 13616).

@@ -1,4 +1,5 @@
 internal import DatasetReader
+internal import QuorumCore
 internal import TableIO
 
 /// Splits names such as file paths and identifiers into runs of letters and runs of digits.

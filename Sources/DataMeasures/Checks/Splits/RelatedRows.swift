@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import RowAnalysis
 
 /// Columns without a known role by which rows belong together, so that a random split leaks.
@@ -52,7 +53,7 @@ extension ModelSample {
         let (values, rows) = (column.counts.count, column.counts.reduce(0, +))
         if values >= 40, column.counts.allSatisfy({ $0 * values <= 3 * rows }) { return true }
         let cells = texts(column.name).prefix(100).filter { !$0.isEmpty }
-        return 10 * cells.count { $0.count <= 64 && $0.contains { (0x30...0x39).contains($0) } } >= 9 * cells.count
+        return 10 * cells.count { $0.count <= 64 && $0.contains { $0.isASCIIDigit } } >= 9 * cells.count
     }
 }
 

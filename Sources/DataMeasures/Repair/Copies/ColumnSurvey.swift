@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// What a column holds, as far as that decides how cleaning compares its cells.
@@ -76,7 +77,7 @@ struct ColumnSurvey: Mergeable {
         func isCapital(_ byte: UInt8) -> Bool { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) }
         func isLetter(_ byte: UInt8) -> Bool { isSmall(byte) || isCapital(byte) || byte >= 0x80 }
         guard let first = token.firstIndex(where: isLetter), let last = token.lastIndex(where: isLetter),
-            !token.contains(where: { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) })
+            !token.contains(where: { $0.isASCIIDigit })
         else { return false }
         let letters = token[first...last]
         return letters.allSatisfy { isLetter($0) || $0 == UInt8(ascii: "'") || $0 == UInt8(ascii: "-") }

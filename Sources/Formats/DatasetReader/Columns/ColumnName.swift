@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 
 /// Normalises column names for comparison.
 package enum ColumnName {

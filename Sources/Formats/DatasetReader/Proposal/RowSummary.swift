@@ -1,4 +1,5 @@
 internal import CoreAlgorithms
+internal import QuorumCore
 internal import TableIO
 
 /// The hashes of a table's cells as text, so that they do not depend on its format.
@@ -49,7 +50,7 @@ final class RowSummary {
                 for byte in cell {
                     if byte == 0x20 { spaces += 1 }
                     if byte >= 0x80 { isASCII = false }
-                    if byte >= 0x80 || byte &- 0x30 < 10 { buffer.append(byte) }
+                    if byte >= 0x80 || byte.isASCIIDigit { buffer.append(byte) }
                     if (byte | 0x20) &- 0x61 < 26 { buffer.append(byte | 0x20) }
                 }
                 return buffer.withUnsafeBytes { ByteHash.hash($0, seed: 0) }

@@ -1,4 +1,5 @@
 internal import Foundation
+internal import QuorumCore
 package import TableIO
 
 extension Column {

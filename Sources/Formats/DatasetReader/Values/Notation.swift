@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// How a number or a date is written, as far as a parser would need to be told: `12 mm` differs from `12`, and

@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// A column of plain numbers, converted from text to integers if possible and otherwise to doubles.

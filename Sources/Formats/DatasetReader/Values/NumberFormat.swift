@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// The decimal and grouping separators of a column, inferred from all of its values.

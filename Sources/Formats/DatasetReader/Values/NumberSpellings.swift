@@ -1,5 +1,6 @@
 internal import CByteScans
 internal import MapReduce
+internal import QuorumCore
 internal import TableIO
 
 /// How a column of plain numbers is written, which shows whether its cells need to be normalised.

@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 extension TypedColumns {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A stretch of a text that no passage crosses, with the blank lines after it.
 package struct TextBlock: Sendable, Equatable {
     package enum Kind: Sendable { case paragraph, heading, code, list, table }
@@ -34,7 +36,7 @@ extension ArraySlice<UInt8> {
     /// Whether the line begins with `-`, `*`, `+`, `1.` or `1)` and a space.
     var isListItem: Bool {
         let body = drop(while: \.isBlank)
-        let digits = body.prefix(while: \.isDigit).count
+        let digits = body.prefix(while: \.isASCIIDigit).count
         guard digits <= 9, let mark = body.dropFirst(digits).first, (digits == 0 ? "-*+" : ".)").utf8.contains(mark)
         else {
             return false

@@ -149,8 +149,8 @@ final class WebPage: HTMLHandler {
     /// Matches `17`, `xiv` and `[Pg 17]`. Some books also have prose inside a page break.
     private static func isPageLabel(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
         guard ArraySlice(utf8).trimmed.count <= 12,
-            let last = utf8.split(whereSeparator: { !$0.isLetter && !$0.isDigit }).last
+            let last = utf8.split(whereSeparator: { !$0.isLetter && !$0.isASCIIDigit }).last
         else { return false }
-        return last.allSatisfy { $0.isDigit || "ivxl".utf8.contains($0) }
+        return last.allSatisfy { $0.isASCIIDigit || "ivxl".utf8.contains($0) }
     }
 }

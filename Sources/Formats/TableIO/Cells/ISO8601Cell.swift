@@ -20,7 +20,7 @@ package struct ISO8601Cell {
     private(set) var isCalendarDay = true
 
     package init?(_ cell: UnsafeRawBufferPointer) {
-        guard (4...40).contains(cell.count), cell[0].isDigit else { return nil }
+        guard (4...40).contains(cell.count), cell[0].isASCIIDigit else { return nil }
         if cell[1] == UInt8(ascii: ":") || cell[2] == UInt8(ascii: ":") {
             guard let time = ISO8601Parser.time(cell, allowing: Self.leniency), Self.isInRange(time) else { return nil }
             dateTime = DateTimeValue(year: 0, month: 0, day: 0, nanoseconds: time.nanosecondsSinceMidnight)

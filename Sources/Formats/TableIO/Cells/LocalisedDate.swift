@@ -40,7 +40,7 @@ package struct LocalisedDate {
     private static let thisYear = CivilDate(daysSinceEpoch: Glibc.time(nil) / 86_400).year
 
     package init?(_ cell: UnsafeRawBufferPointer) {
-        guard (6...Self.maxLength).contains(cell.count), cell.contains(where: { $0.isDigit }) else { return nil }
+        guard (6...Self.maxLength).contains(cell.count), cell.contains(where: { $0.isASCIIDigit }) else { return nil }
         var text = String(decoding: cell, as: UTF8.self).lowercased()
         if text.contains("年") { text = Self.replacingCJKUnits(text) }
         var words = text.split { " ,\t\u{A0}".contains($0) }.map(String.init).filter { !Self.fillers.contains($0) }

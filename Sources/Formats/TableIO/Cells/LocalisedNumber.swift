@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A number formatted for people: `1.234,50 €`, `(1,200)`, `45 %`, `１２`, `12 kg`.
 ///
 /// The meaning of its commas and points is decided per column by `NumberFormat`.
@@ -24,7 +26,7 @@ package struct LocalisedNumber {
     package init?(_ cell: UnsafeRawBufferPointer) { self.init(cell, maxLength: 40) }
 
     init?(_ cell: UnsafeRawBufferPointer, maxLength: Int) {
-        guard cell.count <= maxLength, cell.contains(where: { $0.isDigit || $0 >= 0x80 }) else { return nil }
+        guard cell.count <= maxLength, cell.contains(where: { $0.isASCIIDigit || $0 >= 0x80 }) else { return nil }
         if let plain = Self.plain(cell) {
             (isNegative, digits) = plain
             return
@@ -60,11 +62,11 @@ package struct LocalisedNumber {
             }
         }
         isBare = !prefix.contains(where: \.isLetter) && (suffix.isEmpty || suffix == "%")
-        guard digits.contains(where: { $0.isDigit }), takeSign(&prefix, &suffix),
+        guard digits.contains(where: { $0.isASCIIDigit }), takeSign(&prefix, &suffix),
             prefix.isEmpty || Self.currencies.contains(prefix), Self.isUnit(suffix)
         else { return nil }
         // Reject a separator directly before the unit: `0.wav` is a file name.
-        guard suffix.isEmpty || digits.last!.isDigit else { return nil }
+        guard suffix.isEmpty || digits.last!.isASCIIDigit else { return nil }
         unit = prefix + suffix
     }
 
@@ -72,7 +74,7 @@ package struct LocalisedNumber {
     private static func plain(_ cell: UnsafeRawBufferPointer) -> (isNegative: Bool, digits: [UInt8])? {
         let isNegative = cell.first == UInt8(ascii: "-")
         let digits = cell.dropFirst(isNegative ? 1 : 0)
-        let isPlain = digits.allSatisfy { $0.isDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ",") }
+        let isPlain = digits.allSatisfy { $0.isASCIIDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ",") }
         return isPlain && !digits.isEmpty ? (isNegative, Array(digits)) : nil
     }
 

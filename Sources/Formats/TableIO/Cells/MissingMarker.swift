@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A text that stands for a missing value, such as `NA` or `?`. This is the only list of such texts.
 package struct MissingMarker: Sendable {
     package enum Certainty: Sendable {
@@ -96,7 +98,7 @@ extension MissingMarker {
     /// Returns the marker that a cell spells, or nil if the cell is a value.
     package init?(_ cell: UnsafeRawBufferPointer) {
         // Nearly all values in the columns that are asked about end in a digit, and no marker does.
-        guard cell.last?.isDigit != true else { return nil }
+        guard cell.last?.isASCIIDigit != true else { return nil }
         var text = cell[...]
         if cell.count <= Self.maxPaddedLength {
             while text.first == .space { text.removeFirst() }

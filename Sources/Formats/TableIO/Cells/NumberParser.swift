@@ -1,5 +1,6 @@
 internal import CByteScans
 internal import CoreAlgorithms
+internal import QuorumCore
 
 /// Parses plain numbers in text cells.
 package enum NumberParser {
@@ -33,9 +34,11 @@ package enum NumberParser {
         guard let sign = bytes.first else { return .missing }
         let isSigned = sign == UInt8(ascii: "-") || sign == UInt8(ascii: "+")
         let lead = isSigned && bytes.count > 1 ? bytes[1] : sign
-        guard isDigit(lead) || lead == UInt8(ascii: ".") else { return parseWord(bytes) }
+        guard lead.isASCIIDigit || lead == UInt8(ascii: ".") else { return parseWord(bytes) }
         let start = isSigned ? 1 : 0
-        if lead == 0x30, !readsCodes, bytes.count > start + 1, bytes[start...].allSatisfy(isDigit) { return .other }
+        if lead == 0x30, !readsCodes, bytes.count > start + 1, bytes[start...].allSatisfy({ $0.isASCIIDigit }) {
+            return .other
+        }
         return digits(bytes, from: start, negative: sign == UInt8(ascii: "-"))
     }
 
@@ -81,15 +84,13 @@ package enum NumberParser {
         }
     }
 
-    private static func isDigit(_ byte: UInt8) -> Bool { byte.isDigit }
-
     private static func digits(_ bytes: UnsafeRawBufferPointer, from start: Int, negative: Bool) -> Cell {
         // Up to 18 digits always fit in an `Int64`.
         var mantissa: Int64 = 0
         var digits = 0
         var decimals = 0
         var position = start
-        while position < bytes.count, isDigit(bytes[position]) {
+        while position < bytes.count, bytes[position].isASCIIDigit {
             if digits < 18 { mantissa = mantissa * 10 + Int64(bytes[position] - 0x30) }
             digits += 1
             position += 1
@@ -97,7 +98,7 @@ package enum NumberParser {
         if position == bytes.count, digits <= 18 { return .integer(negative ? -mantissa : mantissa) }
         if position < bytes.count, bytes[position] == UInt8(ascii: ".") {
             position += 1
-            while position < bytes.count, isDigit(bytes[position]) {
+            while position < bytes.count, bytes[position].isASCIIDigit {
                 if digits < 18 { mantissa = mantissa * 10 + Int64(bytes[position] - 0x30) }
                 digits += 1
                 decimals += 1
@@ -121,14 +122,14 @@ package enum NumberParser {
         if let integer = Int64(text) { return .integer(integer) }
         // Unsigned 64-bit counters and hashes.
         if let integer = UInt64(text) { return .real(Double(integer)) }
-        guard text.utf8.allSatisfy({ isDigit($0) || "+-.eE".utf8.contains($0) }),
+        guard text.utf8.allSatisfy({ $0.isASCIIDigit || "+-.eE".utf8.contains($0) }),
             text.utf8.contains(where: { ".eE".utf8.contains($0) }), let value = Double(text)
         else { return .other }
         return .real(value)
     }
 
     private static func parseWord(_ bytes: UnsafeRawBufferPointer) -> Cell {
-        guard bytes.count <= 9, !isDigit(bytes[bytes.count - 1]) else { return .other }
+        guard bytes.count <= 9, !bytes[bytes.count - 1].isASCIIDigit else { return .other }
         if MissingMarker.isNullSpelling(bytes) { return .missing }
         let word = bytes.dropFirst(bytes[0] == UInt8(ascii: "-") || bytes[0] == UInt8(ascii: "+") ? 1 : 0)
         guard word.first.map({ $0 | 0x20 }) == UInt8(ascii: "i"),

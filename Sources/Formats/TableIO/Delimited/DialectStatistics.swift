@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Statistics about a sample's rows and quotes under one candidate dialect.
 struct DialectStatistics {
     /// How consistent the row lengths are.
@@ -191,7 +193,7 @@ struct DialectStatistics {
             spacedSeparators += 1
         } else if next != dialect.separator, next != dialect.quote, !next.endsLine {
             tightSeparators += 1
-            if dialect.separator == .comma, position > 0, next.isDigit, bytes[position - 1].isDigit {
+            if dialect.separator == .comma, position > 0, next.isASCIIDigit, bytes[position - 1].isASCIIDigit {
                 decimalCommas += 1
             }
         }
@@ -224,5 +226,4 @@ struct DialectStatistics {
 
 extension UInt8 {
     package var endsLine: Bool { self == .lineFeed || self == .carriageReturn }
-    var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 }

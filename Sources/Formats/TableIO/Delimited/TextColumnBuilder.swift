@@ -1,4 +1,5 @@
 internal import CoreAlgorithms
+internal import QuorumCore
 
 /// Builds a text column cell by cell. An empty cell may be null.
 struct TextColumnBuilder {
@@ -28,7 +29,7 @@ struct TextColumnBuilder {
     /// Whether the last cell has no letters or digits, like the horizontal rule `-----`.
     var lastIsRule: Bool {
         bytes[offsets[offsets.count - 2]...].allSatisfy {
-            $0 < 0x80 && !$0.isDigit && !(0x61...0x7A).contains($0 | 0x20)
+            $0 < 0x80 && !$0.isASCIIDigit && !(0x61...0x7A).contains($0 | 0x20)
         }
     }
 

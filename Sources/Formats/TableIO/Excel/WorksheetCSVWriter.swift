@@ -1,4 +1,5 @@
 internal import Glibc
+internal import QuorumCore
 
 /// Converts worksheet rows to CSV, quoting all strings.
 final class WorksheetCSVWriter: WorksheetRowSink {
@@ -75,7 +76,7 @@ final class WorksheetCSVWriter: WorksheetRowSink {
     private func appendNumber(_ bytes: UnsafeBufferPointer<UInt8>, _ cell: WorksheetCell) {
         let digits = bytes[cell.value]
         let format = formats.indices.contains(cell.style) ? formats[cell.style] : nil
-        if format == nil, digits.count < 16, digits.allSatisfy({ $0.isDigit }) {
+        if format == nil, digits.count < 16, digits.allSatisfy({ $0.isASCIIDigit }) {
             text.append(contentsOf: digits)
             return
         }

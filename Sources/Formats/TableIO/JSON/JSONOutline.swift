@@ -94,7 +94,7 @@ struct JSONOutline {
         var keys = Hasher()
         try cursor.forEachMember { (cursor, key) throws(JSONError) in
             fields.kinds.append(Self.kind(cursor.peek))
-            fields.areNumbered = fields.areNumbered && !key.isEmpty && key.allSatisfy { $0.isDigit }
+            fields.areNumbered = fields.areNumbered && !key.isEmpty && key.allSatisfy { $0.isASCIIDigit }
             keys.combine(key)
             try cursor.skipValue(depth: 2)
         }

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Sample rows with each cell classified, for layout detection.
 struct CellGrid {
     let rows: [[String]]
@@ -37,7 +39,7 @@ struct CellGrid {
     func hasCodes(_ column: Int, from row: Int) -> Bool {
         (row..<max(row, rows.count)).allSatisfy { row in
             let cell = cell(row, column)
-            return cell.utf8.count < 9 && cell.utf8.contains(where: \.isDigit)
+            return cell.utf8.count < 9 && cell.utf8.contains(where: \.isASCIIDigit)
         }
     }
 

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// What layout detection makes of a cell: whether it is a value, or could be a column's name.
 enum CellKind: Equatable {
     case empty
@@ -27,7 +29,9 @@ enum CellKind: Equatable {
 
     /// Whether an apparent number has the shape of `31.12.2021` or `1.6.21`. A date or a version can name a column.
     private static func isDottedName(_ cell: UnsafeRawBufferPointer) -> Bool {
-        guard 6...10 ~= cell.count, cell.allSatisfy({ $0.isDigit || $0 == UInt8(ascii: ".") }) else { return false }
+        guard 6...10 ~= cell.count, cell.allSatisfy({ $0.isASCIIDigit || $0 == UInt8(ascii: ".") }) else {
+            return false
+        }
         let lengths = cell.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).map(\.count)
         return lengths.count == 3 && 1...2 ~= lengths[1] && 1...2 ~= min(lengths[0], lengths[2])
             && [2, 4].contains(max(lengths[0], lengths[2]))
@@ -39,7 +43,7 @@ enum CellKind: Equatable {
         var pattern: [UInt8] = []
         var hasDigits = false
         for byte in cell.utf8.prefix(64) {
-            guard byte.isDigit else {
+            guard byte.isASCIIDigit else {
                 pattern.append(byte)
                 continue
             }

@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// Splits a caption file into cues as leniently as players do.
 struct CueFile {
@@ -30,7 +31,7 @@ struct CueFile {
     private func isNumber(_ line: Int) -> Bool {
         // Files that were joined have byte order marks inside.
         let digits = text(line).trimmingPrefix("\u{FEFF}".utf8)
-        return !digits.isEmpty && digits.allSatisfy(\.isDigit)
+        return !digits.isEmpty && digits.allSatisfy(\.isASCIIDigit)
     }
 
     private func isTiming(_ line: Int) -> Bool {

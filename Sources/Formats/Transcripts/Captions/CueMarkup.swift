@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// Reads the lines of one cue: tags, inline times, character references, and the overrides that come from ASS files.
 struct CueMarkup {
@@ -74,13 +75,13 @@ struct CueMarkup {
 
     private mutating func readTag(_ text: ArraySlice<UInt8>) -> Int? {
         guard let tag = enclosed(text, ">") else { return nil }
-        if tag.first?.isDigit == true {
+        if tag.first?.isASCIIDigit == true {
             guard let seconds = CueTimes.seconds(tag) else { return nil }
             row.times.append((row.text.count, seconds))
             return tag.count + 2
         }
         let isEnd = tag.first == UInt8(ascii: "/")
-        let letters = tag.dropFirst(isEnd ? 1 : 0).prefix { $0.isLetter || $0.isDigit }
+        let letters = tag.dropFirst(isEnd ? 1 : 0).prefix { $0.isLetter || $0.isASCIIDigit }
         let name = String(decoding: letters, as: UTF8.self).lowercased()
         guard Self.knownTags.contains(name) || isWebVTT && !name.isEmpty else { return nil }
         switch name {

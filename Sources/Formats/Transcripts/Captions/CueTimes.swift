@@ -1,4 +1,5 @@
 internal import Documents
+internal import QuorumCore
 
 /// A cue's start and end in seconds.
 struct CueTimes {
@@ -8,7 +9,7 @@ struct CueTimes {
     /// Parses `[HH:]MM:SS,mmm --> [HH:]MM:SS,mmm`, ignoring any cue settings after it, or SBV's `H:MM:SS.mmm,H:MM:SS.mmm`.
     init?(_ line: ArraySlice<UInt8>) {
         // Fast path: most lines do not start with a digit.
-        guard line.first(where: { !$0.isBlank })?.isDigit == true,
+        guard line.first(where: { !$0.isBlank })?.isASCIIDigit == true,
             let arrow = line.firstRange(of: "-->".utf8) ?? Self.sbvComma(in: line)
         else { return nil }
         let before = line[..<arrow.lowerBound].split(whereSeparator: \.isBlank)
@@ -34,25 +35,26 @@ struct CueTimes {
 
     /// Whether a line that does not parse was meant as times. `10:30 - 11:30` is something that people say.
     static func isDamaged(_ line: ArraySlice<UInt8>) -> Bool {
-        let words = line.prefix(80).split { !($0.isDigit || ":,.".utf8.contains($0)) }
-        let stamps = words.filter { $0.contains(UInt8(ascii: ":")) && $0.contains(where: \.isDigit) }
+        let words = line.prefix(80).split { !($0.isASCIIDigit || ":,.".utf8.contains($0)) }
+        let stamps = words.filter { $0.contains(UInt8(ascii: ":")) && $0.contains(where: \.isASCIIDigit) }
         guard let first = stamps.first else { return false }
         let lead = line[..<first.startIndex]
         if line.contains("-->".utf8) { return lead.count <= 20 && lead.count(where: \.isLetter) <= 2 }
         guard !lead.contains(where: \.isLetter) else { return false }
-        let gap = line[first.endIndex...].prefix { !$0.isDigit && !$0.isLetter }
+        let gap = line[first.endIndex...].prefix { !$0.isASCIIDigit && !$0.isLetter }
         let hasArrow = gap.contains(UInt8(ascii: ">")) || gap.contains("→".utf8)
-        let hasMilliseconds = first.count >= 9 && seconds(first) != nil && !first[first.endIndex - 4].isDigit
+        let hasMilliseconds = first.count >= 9 && seconds(first) != nil && !first[first.endIndex - 4].isASCIIDigit
         return hasArrow && (stamps.count > 1 || gap.endIndex == line.endIndex)
             || hasMilliseconds && (stamps.count > 1 || !line.contains(where: \.isLetter) && first.count >= 12)
     }
 
     private static func sbvComma(in line: ArraySlice<UInt8>) -> Range<Int>? {
-        line.trimmed.lazy.filter { !$0.isDigit }.elementsEqual("::.,::.".utf8) ? line.firstRange(of: ",".utf8) : nil
+        line.trimmed.lazy.filter { !$0.isASCIIDigit }.elementsEqual("::.,::.".utf8)
+            ? line.firstRange(of: ",".utf8) : nil
     }
 
     private static func number(_ digits: ArraySlice<UInt8>, maxDigits: Int) -> Int? {
-        guard (1...maxDigits).contains(digits.count), digits.allSatisfy(\.isDigit) else { return nil }
+        guard (1...maxDigits).contains(digits.count), digits.allSatisfy(\.isASCIIDigit) else { return nil }
         return digits.reduce(0) { $0 * 10 + Int($1 - 0x30) }
     }
 }

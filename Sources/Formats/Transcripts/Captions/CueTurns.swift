@@ -53,7 +53,7 @@ struct CueTurns {
     private static func dashLength(in text: [UInt8]) -> Int {
         guard let dash = dashes.first(where: { text.starts(with: $0.utf8) }) else { return 0 }
         let rest = text.dropFirst(dash.utf8.count)
-        guard let next = rest.first, !next.isDigit, next != UInt8(ascii: "-") else { return 0 }
+        guard let next = rest.first, !next.isASCIIDigit, next != UInt8(ascii: "-") else { return 0 }
         return rest.drop(while: \.isBlank).startIndex
     }
 }

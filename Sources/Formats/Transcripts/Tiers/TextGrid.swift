@@ -49,7 +49,7 @@ struct TextGrid {
         let bytes = file.utf8
         while position < bytes.count {
             let byte = bytes[position]
-            if byte == UInt8(ascii: "\"") || byte.isDigit || "+-.".utf8.contains(byte) { return false }
+            if byte == UInt8(ascii: "\"") || byte.isASCIIDigit || "+-.".utf8.contains(byte) { return false }
             let rest = bytes[(position + 1)...]
             let end =
                 switch byte {

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// English words for numerals: `1,250` is read as `one thousand two hundred fifty`, `3rd` as `third`.
 enum NumberWords {
     private static let units = [
@@ -18,7 +20,7 @@ enum NumberWords {
     static func read(_ key: [UInt8], into words: inout WordList, at range: Range<Int>) -> Bool {
         let isNegative = key.first == UInt8(ascii: "-")
         let digits = key.dropFirst(isNegative ? 1 : 0)
-        guard let first = digits.first, first &- 0x30 < 10, let number = Numeral(Array(digits)) else { return false }
+        guard let first = digits.first, first.isASCIIDigit, let number = Numeral(Array(digits)) else { return false }
         var spelled = isNegative ? ["minus"] : []
         append(number.value, to: &spelled)
         if number.isOrdinal, let last = spelled.popLast() { spelled.append(ordinal(last)) }
@@ -74,7 +76,7 @@ private struct Numeral {
             }
             digits += group
         }
-        guard digits.count <= 12, digits.allSatisfy({ $0 &- 0x30 < 10 }) else { return nil }
+        guard digits.count <= 12, digits.allSatisfy({ $0.isASCIIDigit }) else { return nil }
         guard digits.count == 1 || digits.first != UInt8(ascii: "0") else { return nil }
         value = digits.reduce(0) { $0 * 10 + Int($1 - 0x30) }
         self.isOrdinal = isOrdinal

@@ -100,7 +100,7 @@ struct WordNormaliser {
 
     /// Whether an ASCII token has a digit after a mark or a symbol.
     private func mayHaveNumberMark(_ text: UnsafeBufferPointer<UInt8>, _ range: Range<Int>) -> Bool {
-        range.dropFirst().contains { isDigit(text[$0]) && !isDigit(text[$0 - 1]) && !isLetter(text[$0 - 1]) }
+        range.dropFirst().contains { text[$0].isASCIIDigit && !text[$0 - 1].isASCIIDigit && !isLetter(text[$0 - 1]) }
     }
 
     /// The ASCII equivalent of `WordScalars.withoutPunctuation`: returns whether to keep the byte at `index`.
@@ -119,8 +119,6 @@ struct WordNormaliser {
     }
 
     private func isLetter(_ byte: UInt8) -> Bool { (byte | 0x20) &- 0x61 < 26 }
-
-    private func isDigit(_ byte: UInt8) -> Bool { byte &- 0x30 < 10 }
 
     /// Removes filler words, unless the answer contains nothing else.
     private func dropFillers(_ words: inout WordList) {

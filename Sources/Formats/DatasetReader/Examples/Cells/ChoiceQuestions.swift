@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import TableIO
 
 /// The choices and the answer of each multiple-choice question in a split.

@@ -1,4 +1,5 @@
 internal import MapReduce
+internal import QuorumCore
 package import TableIO
 
 /// How a column writes the tags of tokens, judged by the tags of all splits.

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// Divides an expression into tokens, as SQLite does.
 enum SQLTokens {
     private static let longOperators = ["->>", "->", "<<", ">>", "<>", "<=", ">=", "==", "!=", "||"]
@@ -28,7 +30,7 @@ enum SQLTokens {
     }
 
     static func isNumber(_ token: some StringProtocol) -> Bool {
-        token.utf8.prefix(2).drop { $0 == UInt8(ascii: ".") }.first.map { (0x30...0x39).contains($0) } ?? false
+        token.utf8.prefix(2).drop { $0 == UInt8(ascii: ".") }.first?.isASCIIDigit ?? false
     }
 
     private static func length(ofTokenAt text: Substring.UnicodeScalarView) -> Int {
