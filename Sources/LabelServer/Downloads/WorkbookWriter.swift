@@ -99,10 +99,11 @@ final class WorkbookWriter: @unchecked Sendable {
         var result = ""
         var rest = text.unicodeScalars[...]
         while let scalar = rest.popFirst() {
+            if scalar.isASCII, let entity = XMLEscaping.content.entity(for: UInt8(ascii: scalar)) {
+                result += entity
+                continue
+            }
             switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
             case "\r": result += "&#13;"
             case "\t", "\n": result.unicodeScalars.append(scalar)
             case "\0"..."\u{1F}", "\u{FFFE}", "\u{FFFF}",

@@ -1,3 +1,5 @@
+internal import QuorumCore
+
 /// A fragment of HTML or SVG. String literals are markup, and interpolated strings are escaped.
 ///
 ///     let items = notes.map { note -> HTML in "<li>\(note)</li>" }
@@ -34,11 +36,11 @@ struct HTML: ExpressibleByStringInterpolation {
         /// Appends text, escaped for use in element content or a quoted attribute.
         mutating func appendInterpolation(_ text: String) {
             for byte in text.utf8 {
+                if let entity = XMLEscaping.attribute.entity(for: byte) {
+                    bytes += entity.utf8
+                    continue
+                }
                 switch byte {
-                case UInt8(ascii: "&"): appendLiteral("&amp;")
-                case UInt8(ascii: "<"): appendLiteral("&lt;")
-                case UInt8(ascii: ">"): appendLiteral("&gt;")
-                case UInt8(ascii: "\""): appendLiteral("&quot;")
                 case UInt8(ascii: "'"): appendLiteral("&#39;")
                 case 0x09, 0x0A, 0x0D: bytes.append(byte)
                 // HTML allows no other control characters.

@@ -62,8 +62,7 @@ struct EAFFormat: TimelineFormat {
 
     /// XML cannot hold control characters, U+FFFE or U+FFFF.
     private static func escaped(_ text: String) -> String {
-        PlainText.replacing(
-            ["&": "&amp;", "<": "&lt;", ">": "&gt;", "\"": "&quot;", "\u{FFFE}": "", "\u{FFFF}": ""],
-            in: PlainText.singleLine(text))
+        let allowed = PlainText.replacing(["\u{FFFE}": "", "\u{FFFF}": ""], in: PlainText.singleLine(text))
+        return XMLEscaping.attribute.escaped(allowed)
     }
 }

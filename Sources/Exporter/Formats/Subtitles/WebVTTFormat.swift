@@ -27,9 +27,7 @@ struct WebVTTFormat: SubtitleFormat {
     static func shown(_ text: String, of voice: String?) -> String { text }
 
     static func document(of captions: [Caption]) -> String {
-        func escaped(_ text: String) -> String {
-            PlainText.replacing(["&": "&amp;", "<": "&lt;", ">": "&gt;"], in: text)
-        }
+        let escaped = XMLEscaping.content.escaped
         let blocks = captions.map { caption -> String in
             let text = (caption.voice.map { "<v \(escaped($0))>" } ?? "") + escaped(caption.text)
             return [caption.id, caption.times(decimalMark: "."), text].compactMap(\.self).joined(separator: "\n")

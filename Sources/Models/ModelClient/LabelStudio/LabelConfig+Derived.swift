@@ -35,6 +35,7 @@ extension LabelConfig {
     }
 
     private static func lines(of control: Control, as type: ControlType) -> [String] {
+        let escaped = XMLEscaping.attribute.escaped
         let (question, tag) = (control.question, type.tags[0])
         let labels = question.hasSpeakers ? ["Speaker 1", "Speaker 2"] : question.labels
         let labelTag = ["Labels": "Label", "Relations": "Relation"][tag] ?? "Choice"
@@ -44,18 +45,6 @@ extension LabelConfig {
         if question.each != nil { attributes += #" perRegion="true""# }
         return ["  <\(tag)\(question.kind == .relations ? "" : attributes)>"]
             + labels.map { #"    <\#(labelTag) value="\#(escaped($0))"/>"# } + ["  </\(tag)>"]
-    }
-
-    private static func escaped(_ text: String) -> String {
-        text.unicodeScalars.map { scalar in
-            switch scalar {
-            case "&": "&amp;"
-            case "<": "&lt;"
-            case ">": "&gt;"
-            case "\"": "&quot;"
-            default: String(scalar)
-            }
-        }.joined()
     }
 }
 

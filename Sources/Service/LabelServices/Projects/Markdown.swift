@@ -1,5 +1,6 @@
 import CMarkdown
 import Foundation
+import QuorumCore
 import Synchronization
 
 /// Renders annotation guidelines, and the fields of tasks.
@@ -28,18 +29,6 @@ package enum Markdown {
             defer { free(html) }
             return String(cString: html)
         }
-        return rendered ?? "<pre><code>\(escaped(text))</code></pre>\n"
-    }
-
-    private static func escaped(_ text: String) -> String {
-        var bytes: [UInt8] = []
-        for byte in text.utf8 {
-            switch byte {
-            case UInt8(ascii: "&"): bytes += "&amp;".utf8
-            case UInt8(ascii: "<"): bytes += "&lt;".utf8
-            default: bytes.append(byte)
-            }
-        }
-        return String(decoding: bytes, as: UTF8.self)
+        return rendered ?? "<pre><code>\(XMLEscaping.content.escaped(text))</code></pre>\n"
     }
 }
