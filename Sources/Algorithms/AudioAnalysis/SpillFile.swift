@@ -1,3 +1,4 @@
+internal import DurableFiles
 internal import Glibc
 internal import Synchronization
 
@@ -13,12 +14,7 @@ package final class SpillFile: Sendable {
         var tail: [UInt8] = []
 
         mutating func flush() {
-            if descriptor < 0 {
-                let folder = getenv("TMPDIR").map { String(cString: $0) } ?? ""
-                var path = Array("\(folder.isEmpty ? "/var/tmp" : folder)/quorum-audio-XXXXXX".utf8CString)
-                descriptor = mkstemp(&path)
-                if descriptor >= 0 { unlink(path) }
-            }
+            if descriptor < 0 { descriptor = NamelessFile.create() }
             isWritable = pwrite(descriptor, tail, tail.count, written) == tail.count
             guard isWritable else { return }
             written += tail.count

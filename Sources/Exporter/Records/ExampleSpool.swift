@@ -1,3 +1,4 @@
+internal import DurableFiles
 internal import Glibc
 internal import LabelStore
 internal import Synchronization
@@ -22,9 +23,7 @@ final class ExampleSpool: Sendable {
     /// - Parameter folder: A folder on the disk that is to hold the pages.
     init(in folder: String) {
         capacity = Self.capacity(in: folder)
-        var path = Array("\(folder)/.spool-XXXXXX".utf8CString)
-        let descriptor = mkstemp(&path)
-        if descriptor >= 0 { unlink(path) }
+        let descriptor = NamelessFile.create(in: folder)
         contents = Mutex(descriptor >= 0 ? Contents(descriptor: descriptor) : nil)
     }
 

@@ -15,13 +15,9 @@ final class TemporaryFile {
 
     /// - Parameter path: the path of the original file, for errors.
     init(for path: String) throws(TableError) {
-        let folder = getenv("TMPDIR").map { String(cString: $0) } ?? "/var/tmp"
-        var template = Array((folder + "/quorum.XXXXXX").utf8CString)
-        descriptor = mkstemp(&template)
+        descriptor = NamelessFile.create()
         self.path = path
         guard descriptor >= 0 else { throw failure() }
-        _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
-        unlink(template)
     }
 
     deinit { close(descriptor) }
