@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// What a cross-validated model makes of the first rows of some folds, or of all.
 package struct HeldOutLogits: Sendable {
     let folds: Folds
@@ -23,7 +25,7 @@ package struct HeldOutLogits: Sendable {
         for row in 0..<rowCount {
             probabilities.withUnsafeMutableBufferPointer { values in
                 for label in 0..<width { values[label] = sharpness * logits[row * width + label] }
-                softmax(values)
+                Softmax.normalise(values)
             }
             body(row, probabilities)
         }

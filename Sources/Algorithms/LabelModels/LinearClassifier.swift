@@ -1,3 +1,5 @@
+internal import Statistics
+
 /// Multinomial logistic regression by stochastic gradient descent. Only stopping early regularises it.
 package struct LinearClassifier: Sendable {
     private typealias Lanes = SIMD8<Float>
@@ -27,7 +29,7 @@ package struct LinearClassifier: Sendable {
             score(entries, into: &gradient)
             let probability = gradient.withUnsafeMutableBytes { bytes in
                 bytes.withMemoryRebound(to: Float.self) { scores in
-                    softmax(UnsafeMutableBufferPointer(rebasing: scores[..<classCount]))
+                    Softmax.normalise(UnsafeMutableBufferPointer(rebasing: scores[..<classCount]))
                     defer { scores[label] -= 1 }
                     return scores[label]
                 }
@@ -46,7 +48,7 @@ package struct LinearClassifier: Sendable {
 
     package func probabilities(of entries: [LinearInput]) -> [Float] {
         var values = logits(of: entries)
-        values.withUnsafeMutableBufferPointer { softmax($0) }
+        values.withUnsafeMutableBufferPointer { Softmax.normalise($0) }
         return values
     }
 

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Statistics
 
 /// A model of how workers answer given the true label. This is what distinguishes the variants of Dawid-Skene.
 protocol LabelModel {

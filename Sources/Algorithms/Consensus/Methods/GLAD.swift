@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Statistics
 
 /// The generative model of labels, abilities and difficulties (Whitehill, Ruvolo, Wu, Bergsma and Movellan 2009).
 ///

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Statistics
 
 /// Multi-annotator competence estimation (Hovy, Berg-Kirkpatrick, Vaswani and Hovy 2013).
 ///
