@@ -14,13 +14,13 @@ struct ExportMeasures {
     private var labels: [String: SplitCounts] = [:]
     private var seconds: [Split: [Double]] = [:]
     private var levels: [Double] = []
-    private var votes: VoteCodes
+    private var votes: ExportedVotes
     /// The question of each row's label; nil for a whole form.
     private let sole: QuestionSettings?
     /// The same, as the project's form has it.
     private let asked: QuestionSettings?
     /// The questions of a whole form, with the votes on each.
-    private var questions: [(settings: QuestionSettings, votes: VoteCodes)]
+    private var questions: [(settings: QuestionSettings, votes: ExportedVotes)]
     /// Rows that were chosen by their label lack the other labels, so chance seems to explain all of their agreement.
     private let isChosenByLabel: Bool
     /// Whether each row's label is one of a few values.
@@ -35,14 +35,14 @@ struct ExportMeasures {
         countsLabels = sole?.hasClasses == true
         hasTextMedium = view.form.medium == .text
         questions = (sole == nil ? project.questions : []).filter(\.isIndependent).map {
-            ($0, VoteCodes(storesSingleVotes: false))
+            ($0, ExportedVotes(storesSingleVotes: false))
         }
         // The ordinal alpha sums in the order of the codes, so omitting a rating could change its last digit.
-        votes = VoteCodes(storesSingleVotes: project.kind.answerShape == .number)
+        votes = ExportedVotes(storesSingleVotes: project.kind.answerShape == .number)
     }
 
     var answers: AnswerCounts {
-        AnswerCounts(annotators: votes.workers.count, count: votes.count, blind: votes.blind)
+        AnswerCounts(annotators: votes.coder.annotators.count, count: votes.count, blind: votes.blind)
     }
 
     mutating func add(_ example: Example, votes: ArraySlice<VersionVote>) {
@@ -107,12 +107,14 @@ struct ExportMeasures {
         }
     }
 
-    private static func agreement(of votes: VoteCodes, and unsettled: [[VersionVote]], on question: QuestionSettings)
+    private static func agreement(
+        of votes: ExportedVotes, and unsettled: [[VersionVote]], on question: QuestionSettings
+    )
         -> [MeasuredValue]
     {
         var votes = votes
         for item in unsettled { votes.add(item[...]) }
-        let found = QuestionAgreement(votes.coded, keys: votes.keys, to: question)
+        let found = QuestionAgreement(votes.coder.coded, keys: votes.coder.answerKeys, to: question)
         func measured(_ name: String, _ title: String, _ value: Double?, _ interval: AgreementIntervals.Interval?)
             -> MeasuredValue?
         {

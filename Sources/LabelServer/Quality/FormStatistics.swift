@@ -11,7 +11,8 @@ struct FormStatistics: Sendable {
     }
 
     struct Counts: Sendable {
-        var votes = VoteCoder<Unit>()
+        var votes = VoteCoder()
+        var units = Codebook<Unit>()
         var settled = MatchCounts()
         var accepted = MatchCounts()
         var labels: [UserID: MatchCounts] = [:]
@@ -84,8 +85,9 @@ struct FormStatistics: Sendable {
             for (vote, key) in zip(votes, keys) {
                 for (element, own) in question.values(of: settings, in: key, along: reference).enumerated() {
                     guard let value = own?.value else { continue }
-                    counts[settings.name, default: Counts()].votes.add(
-                        value, by: vote.annotator, on: Unit(task: vote.task, element: element))
+                    let unit = Unit(task: vote.task, element: element)
+                    let item = counts[settings.name, default: Counts()].units.code(of: unit)
+                    counts[settings.name, default: Counts()].votes.add(value, by: vote.annotator, on: item)
                 }
             }
         }

@@ -5,7 +5,8 @@ import QuorumCore
 /// Accumulates a project's answers as integer-coded votes, along with each annotator's statistics.
 struct ProjectVotes: Sendable {
     private(set) var annotatorStatistics: [UserID: AnnotatorStatistics] = [:]
-    private(set) var coder = VoteCoder<TaskID>()
+    private(set) var coder = VoteCoder()
+    private var tasks = Codebook<TaskID>()
     private let hasWords: Bool
     private let question: any Question
     private let form: Form
@@ -38,6 +39,6 @@ struct ProjectVotes: Sendable {
 
     private mutating func add(_ key: String, by annotator: UserID, on task: TaskID) {
         guard let value = subject == nil ? form.originalPart(of: key) : form.mainValue(in: key) else { return }
-        coder.add(value, by: annotator, on: task)
+        coder.add(value, by: annotator, on: tasks.code(of: task))
     }
 }

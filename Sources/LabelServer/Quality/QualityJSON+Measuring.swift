@@ -14,7 +14,7 @@ extension QualityJSON {
         agreement = Agreement(
             votes.subject.map { QuestionAgreement(coded, keys: keys, to: $0) }
                 ?? QuestionAgreement(coded, keys: keys, metric: .nominal))
-        let scores = Self.spammerScores(coded, annotators: votes.coder.annotators, type: type)
+        let scores = Self.spammerScores(coded, annotators: votes.coder.annotators.values, type: type)
         let hasWords = type.hasWords
         annotators = votes.annotatorStatistics.sorted { $0.key < $1.key }.map { id, statistics in
             let recent = statistics.recentAccuracy

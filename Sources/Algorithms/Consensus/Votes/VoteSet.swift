@@ -69,7 +69,8 @@ public struct VoteSet: Sendable {
     /// Numbers the distinct values in byte order, so that results do not depend on the order of the votes.
     private static func encode(_ values: [String]) -> (names: [String], codes: [Int32]) {
         let names = Set(values).sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
-        let codes = Dictionary(uniqueKeysWithValues: zip(names, Int32(0)...))
-        return (names, values.compactMap { codes[$0] })
+        var codebook = Codebook<String>()
+        for name in names { codebook.code(of: name) }
+        return (names, values.map { codebook.code(of: $0) })
     }
 }
