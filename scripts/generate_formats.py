@@ -46,8 +46,8 @@ def python(groups: Groups) -> str:
 
 def store(groups: Groups) -> str:
     names = {
-        "transcriptTables": "transcript_tables", "compressions": "compressions", "archives": "archives",
-        "withSound": "with_sound",
+        "transcriptTables": "transcript_tables", "transcripts": "transcripts", "captions": "captions",
+        "compressions": "compressions", "archives": "archives", "withSound": "with_sound",
     }
     lists = "".join(declaration(f"    static let {name}", groups[group], "    ") for name, group in names.items())
     purpose = "The extensions of uploads. The store does not import `TableIO`, so that the two compile in parallel."

@@ -2,6 +2,7 @@ import Documents
 import Foundation
 import QuorumCore
 import TableIO
+import Transcripts
 
 /// The format of a text source.
 enum TextFormat: Equatable, Sendable {
@@ -37,8 +38,8 @@ enum TextFormat: Equatable, Sendable {
         }
         switch URL(fileURLWithPath: fileName).pathExtension.lowercased() {
         case "": self = .document(.plain)
-        case "srt", "sbv": self = .subRip
-        case "vtt": self = .webVTT
+        case TranscriptFormat.vtt.rawValue: self = .webVTT
+        case let suffix where TranscriptFormat.captionExtensions.contains(suffix): self = .subRip
         default:
             guard let format = DocumentFormat(fileName: fileName) else { return nil }
             self = .document(format)

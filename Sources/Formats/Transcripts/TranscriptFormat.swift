@@ -9,7 +9,22 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
     case whisperTable = "whisper-tsv"
     case srt, vtt, sbv, textgrid, eaf, ctm, stm, rttm, audacity, chat, trs, ass
 
+    /// The extensions that mark a file as a transcript, in lower case and without the dot.
+    package static let fileExtensions = allCases.flatMap(\.extensions)
+    /// The extensions of the captions that can also be read as a text without a recording.
+    package static let captionExtensions = [Self.srt, .vtt, .sbv].flatMap(\.extensions)
+
     private static let startLength = 64 << 10
+
+    /// Empty for a format whose files have the extension of a table or of plain text.
+    private var extensions: [String] {
+        switch self {
+        case .whisper, .whisperTable, .audacity: []
+        case .srt, .vtt, .sbv, .textgrid, .eaf, .ctm, .stm, .rttm, .trs: [rawValue]
+        case .chat: ["cha"]
+        case .ass: ["ass", "ssa"]
+        }
+    }
 
     /// Returns nil if the file is no timed transcript, or cannot be read.
     ///
@@ -33,7 +48,7 @@ package enum TranscriptFormat: String, Sendable, CaseIterable {
             self = .textgrid
         } else if ELANDocument.recognises(start) {
             self = .eaf
-        } else if `extension` == "cha" || CHATDocument.recognises(start) {
+        } else if Self.chat.extensions.contains(`extension`) || CHATDocument.recognises(start) {
             self = .chat
         } else if TranscriberDocument.recognises(start) {
             self = .trs

@@ -7,6 +7,7 @@ import Logging
 import MediaStorage
 import QuorumCore
 import TableIO
+import Transcripts
 
 /// Imports tables of items, predictions and annotations.
 ///
@@ -16,9 +17,6 @@ struct ImportService: Sendable {
     private static let extensions = TableFormat.allCases.flatMap(\.extensions) + ["txt"]
     /// CoNLL files are also named after their split.
     private static let tokenExtensions = CoNLLFile.fileExtensions.sorted() + ["train", "dev", "test", "testa", "testb"]
-    private static let transcriptExtensions = [
-        "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "cha", "trs", "ass", "ssa",
-    ]
     let store: LabelStore
     let data: DataDirectory
     let runner: ChildProcessRunner
@@ -144,7 +142,7 @@ struct ImportService: Sendable {
     ) async throws -> Value {
         let filename = table.filename
         let fileExtension =
-            try (Self.tokenExtensions + Self.transcriptExtensions + FileKind.commonExtensions).first {
+            try (Self.tokenExtensions + TranscriptFormat.fileExtensions + FileKind.commonExtensions).first {
                 filename.lowercased().hasSuffix(".\($0)")
             }
             ?? Archive.fileExtension(of: filename) ?? Self.tableExtension(of: filename)

@@ -2,6 +2,7 @@ import ArgumentParser
 import DatasetReader
 import Foundation
 import TableIO
+import Transcripts
 
 /// `quorum file-formats`: prints the formats and their extensions as JSON, for `make generate` and the tests.
 struct FileFormatsCommand: ParsableCommand {
@@ -30,6 +31,8 @@ struct FileFormatsCommand: ParsableCommand {
             "tables": tables.flatMap(\.extensions),
             "text_tables": tables.filter(\.isText).flatMap(\.extensions),
             "transcript_tables": tables.filter(\.mayBeTranscript).flatMap(\.extensions),
+            "transcripts": TranscriptFormat.fileExtensions,
+            "captions": TranscriptFormat.captionExtensions,
             "texts": TableFormat.textExtensions,
             "conll": CoNLLFile.fileExtensions.sorted(),
             "compressions": Compression.streamExtensions,

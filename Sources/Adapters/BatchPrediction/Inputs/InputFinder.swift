@@ -4,6 +4,7 @@ import Foundation
 import LabelStore
 import QuorumCore
 import TableIO
+import Transcripts
 
 /// Something that `quorum predict` reads items from.
 enum PredictionInput: Sendable {
@@ -18,7 +19,7 @@ enum PredictionInput: Sendable {
 
 /// Finds the inputs that paths stand for.
 package struct InputFinder {
-    private static let textExtensions: Set<String> = ["txt", "text", "md", "markdown", "srt", "vtt", "sbv"]
+    private static let textExtensions = Set(["txt", "text", "md", "markdown"] + TranscriptFormat.captionExtensions)
 
     let kind: TaskKind
     let media: Set<MediaKind>

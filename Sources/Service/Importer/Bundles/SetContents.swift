@@ -3,6 +3,7 @@ internal import Documents
 internal import LabelStore
 internal import QuorumCore
 internal import TableIO
+internal import Transcripts
 
 /// The files of a folder, an archive or a manifest of clips, by what an import does with them.
 struct SetContents {
@@ -15,7 +16,6 @@ struct SetContents {
     }
 
     private static let maxPreviewedFiles = 20
-    private static let captionExtensions = ["srt", "vtt", "sbv"]
     private static let descriptions = ["readme", "license", "licence", "copying", "citation", "changelog"]
 
     let set: FileSet
@@ -77,7 +77,7 @@ struct SetContents {
             let isDocument =
                 DocumentFormat(fileName: member) != nil && !recorded.contains(MemberPath.stem(of: member))
                 && !(fileExtension == "txt" && SplitWords.ordered.contains(name))
-                || Self.captionExtensions.contains(fileExtension) && recorded.isEmpty
+                || TranscriptFormat.captionExtensions.contains(fileExtension) && recorded.isEmpty
             var reason: Message?
             let isPicture = MediaPath.isPicture(member)
             if isPicture && namedTypes.contains(.image) || Self.isRecording(member) && namedTypes.contains(.audio) {

@@ -126,7 +126,7 @@ extension ErasureStore {
 
     /// The number of uploads whose speakers are not known yet, because no worker has read them.
     package func unreadUploads(in project: ProjectID) async throws(StoreError) -> Int {
-        let captions = ["vtt", "srt", "sbv"].map { "LOWER(filename) LIKE '%.\($0)'" }.joined(separator: " OR ")
+        let captions = FileExtensions.captions.map { "LOWER(filename) LIKE '%.\($0)'" }.joined(separator: " OR ")
         return try await read { (db) throws(StoreError) in
             try db.fetchOne(
                 """

@@ -12,8 +12,7 @@ package struct Companion: Sendable {
 /// How a companion is imported. The values are those of `quorum import`.
 package struct CompanionOptions: Sendable, Equatable {
     private static let recordingExtensions =
-        FileExtensions.transcriptTables + [
-            "cha", "trs", "ass", "ssa", "srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm",
+        FileExtensions.transcriptTables + FileExtensions.transcripts + [
             "txt", "text", "md", "markdown", "html", "htm", "xhtml", "docx", "epub", "pdf",
         ]
 

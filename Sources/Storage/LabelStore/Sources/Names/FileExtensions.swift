@@ -5,6 +5,8 @@ enum FileExtensions {
     static let transcriptTables = [
         "csv", "tsv", "tab", "jsonl", "ndjson", "json", "parquet", "pq", "parq", "xlsx", "xlsm",
     ]
+    static let transcripts = ["srt", "vtt", "sbv", "textgrid", "eaf", "ctm", "stm", "rttm", "cha", "trs", "ass", "ssa"]
+    static let captions = ["srt", "vtt", "sbv"]
     static let compressions = ["gz", "gzip", "zst", "zstd", "bz2", "xz"]
     static let archives = [
         "zip", "tar", "tgz", "tbz2", "txz", "tar.gz", "tar.gzip", "tar.zst", "tar.zstd", "tar.bz2", "tar.xz",
