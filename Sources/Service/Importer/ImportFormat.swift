@@ -5,8 +5,10 @@ package import TableIO
 /// A kind of file that can be imported: how to recognise it, and how to read it.
 package struct ImportFormat: Sendable {
     /// The formats in the order in which they are tried. A file that matches none is read as a plain table.
-    static let detectable: [ImportFormat] =
-        [.recording, .picture] + transcripts + [
+    static let detectable: [ImportFormat] = [.recording, .picture] + detectableTexts
+
+    private static let detectableTexts: [ImportFormat] =
+        transcripts + [
             // Quorum's own exports of texts.
             .textExport,
 
@@ -17,6 +19,9 @@ package struct ImportFormat: Sendable {
     private static let all = TableFormat.allCases.map(table) + detectable
 
     package static let names = all.map(\.name)
+
+    /// The formats that the API offers. Binary files need no such choice, because their content tells their format.
+    package static let textNames = (TableFormat.allCases.filter(\.isText).map(table) + detectableTexts).map(\.name)
 
     /// The value of `--format`.
     package let name: String

@@ -2,9 +2,12 @@
 package enum ImportRole: String, Sendable, CaseIterable {
     case id, task, text, audio, a, b, group, label, annotator, at, prediction, score, scores, model
     case taskNumber = "task_number"
-    /// These columns of predictions cannot be renamed.
+    /// The columns from here on belong to predictions, and cannot be renamed.
     case source, start, end, words, reason
     case sourceSHA256 = "source_sha256"
+
+    /// The roles whose column the user can name.
+    package static let renamable = Array(allCases.prefix { $0 != .source })
 
     /// The column of reasons where a form has a field or question that is called `reason`.
     package static let otherReasonColumn = "model_reason"

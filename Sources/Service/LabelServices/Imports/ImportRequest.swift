@@ -1,4 +1,5 @@
 internal import Foundation
+internal import Importer
 internal import QuorumCore
 internal import TableIO
 
@@ -33,23 +34,13 @@ package struct ImportRequest: Sendable {
         }
     }
 
-    package static let subjects = ["items", "predictions", "annotations", "gold"]
-    private static let roles = [
-        "id", "task", "text", "audio", "a", "b", "group", "label", "annotator", "at", "prediction", "score", "scores",
-        "model", "task_number",
-    ]
-    private static let formats: [String] =
-        [
-            "quorum", "label-studio", "prodigy", "doccano", "argilla", "mturk", "toloka", "spacy", "tokens", "conll",
-            "traces", "input-output", "squad", "lines", "whisper-tsv", "whisper", "srt", "vtt", "sbv", "textgrid",
-            "eaf", "ctm", "stm", "rttm",
-            "audacity", "chat", "trs", "ass",
-        ] + TableFormat.allCases.filter(\.isText).map(\.rawValue) + ["untimed-text"]
+    private static let subjects = ImportSubject.allCases.map(\.rawValue)
+    private static let roles = ImportRole.renamable.map(\.rawValue)
     private static let maxLength = 255
     /// These are stored with the file or its predictions.
     private static let maxNameLength = 200
 
-    private static let format = Option("format", .choice(formats))
+    private static let format = Option("format", .choice(ImportFormat.textNames))
     private static let fileOptions = [
         Option("sheet"), Option("separator"), Option("encoding"), Option("header", .invertibleFlag),
     ]
