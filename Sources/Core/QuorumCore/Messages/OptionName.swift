@@ -30,10 +30,26 @@ package enum OptionName: String, Sendable, CaseIterable {
     /// Values that only say what kind of value belongs there.
     private static let metavariables: Set = ["COLUMN", "FILE", "MODEL", "NAME", "PREFIX"]
 
+    /// Lists the options that the caller knows as parameters of the HTTP API.
+    private static let parametersVariable = "QUORUM_API_PARAMETERS"
+    private static let apiParameters: Set<OptionName> = {
+        let names = getenv(parametersVariable).map { String(cString: $0) } ?? ""
+        return Set(names.split(separator: ",").compactMap { OptionName(rawValue: String($0)) })
+    }()
+
+    /// Returns the variables with which a child process spells these options as the HTTP API does.
+    package static func variables(forAPIParameters options: [OptionName]) -> [String: String] {
+        [parametersVariable: options.map(\.rawValue).joined(separator: ",")]
+    }
+
     package var flag: String { "--" + words(joinedBy: "-") }
 
     /// - Parameter value: As it would be typed in a shell.
     func spelled(with value: String?) -> String {
+        if Self.apiParameters.contains(self) {
+            let name = words(joinedBy: "_")
+            return value.map { "\(name)=\($0)" } ?? "\"\(name)\""
+        }
         guard Surface.current == .python, let parameter else { return value.map { "\(flag) \($0)" } ?? flag }
         guard let value, !Self.metavariables.contains(value) else { return parameter }
         return self == .maxLoss || value.hasPrefix("'") ? "\(parameter)\(value)" : "\(parameter)'\(value)'"

@@ -146,12 +146,8 @@ extension ChildJob where Output == Void {
         var job = Self(["evaluation", step, folder.path], subject: "The upload")
         job.limits = .memoryAndCPU
         job.logLine = "An evaluation failed"
-        job.redactions = [
-            (folder.unpacked + "/", ""), (folder.upload, "the upload"),
-            // The command's options, and what the API calls them.
-            ("--missing ", "missing="), ("--slice", "slice"), ("--question", "\"question\""),
-            ("--prediction", "\"prediction\""), ("--kind ", "kind="), ("--kind", "\"kind\""),
-        ]
+        job.redactions = [(folder.unpacked + "/", ""), (folder.upload, "the upload")]
+        job.variables = OptionName.variables(forAPIParameters: [.kind, .missing, .prediction, .question, .slice])
         return job
     }
 
