@@ -30,11 +30,13 @@ def test_the_manual_lists_the_extensions_of_each_format():
         assert "| " + ", ".join(f"`.{extension}`" for extension in table_format["extensions"]) + " |" in manual
 
 
-def test_the_pages_sort_every_table_archive_and_recording():
+def test_the_pages_sort_every_table_archive_transcript_and_recording():
     groups = file_formats()["groups"]
+    sort_of_group = {
+        "archives": "archive", "transcripts": "transcript", "with_sound": "recording", "compressions": "other"}
     expected = dict.fromkeys(table_names(), "table") | {
         f"a.{extension}": sort
-        for group, sort in {"archives": "archive", "with_sound": "recording", "compressions": "other"}.items()
+        for group, sort in sort_of_group.items()
         for extension in groups[group]
     }
     sorts = call_script("sources/file-sorts.js", '(script, name) => script.sortOf({ name, type: "" })', list(expected))

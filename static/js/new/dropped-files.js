@@ -1,3 +1,5 @@
+import { CAPTIONS } from "../file-extensions.js";
+import { endingIn } from "../file-patterns.js";
 import { formatList } from "../i18n/format.js";
 import { t } from "../i18n/messages.js";
 import { asFolder, isPicture, sortOf, toImport } from "../sources/file-sorts.js";
@@ -9,6 +11,8 @@ const SAMPLE_BYTES = 4000;
 const SAMPLE_LENGTH = 400;
 /** The texts that a browser can show as they are. */
 const PLAIN_TEXT = /\.(txt|text|md|markdown)$/i;
+/** Without a recording, captions are texts. */
+const CAPTION_FILE = endingIn(CAPTIONS);
 /** Other texts are sent to the server for their preview, up to this size. */
 const MAX_PREVIEWED_BYTES = 10_000_000;
 /** A folder with more recordings is quicker to send as one archive. */
@@ -155,7 +159,7 @@ function sortOut(all) {
   const recordings = usable.filter((file) => sortOf(file) === "recording");
   const tables = toImport(usable);
   if (recordings.length === 0) {
-    const texts = usable.filter((file) => sortOf(file) === "text" || /\.(srt|vtt|sbv)$/i.test(file.name));
+    const texts = usable.filter((file) => sortOf(file) === "text" || CAPTION_FILE.test(file.name));
     const [sort, files] = tables.length >= texts.length ? ["table", tables] : ["text", texts];
     return { sort: /** @type {Dropped["sort"]} */ (sort), files, leftOut: except(files) };
   }

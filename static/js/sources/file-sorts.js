@@ -1,4 +1,6 @@
-import { ARCHIVES, COMPRESSIONS, CONLL, SHOWN_IMAGES, TABLES, TRANSCRIPT_TABLES } from "../file-extensions.js";
+import {
+  ARCHIVES, COMPRESSIONS, CONLL, SHOWN_IMAGES, TABLES, TRANSCRIPT_TABLES, TRANSCRIPTS,
+} from "../file-extensions.js";
 import { endingIn } from "../file-patterns.js";
 import { pack } from "../ui/folders.js";
 
@@ -10,7 +12,7 @@ const SORTS = [
   ["table", endingIn([...CONLL, "train", "dev", "test", "testa", "testb"])],
   ["archive", endingIn(ARCHIVES)],
   ["text", /\.(txt|text|md|markdown|x?html?|docx|epub|pdf)$/i],
-  ["transcript", /\.(srt|vtt|sbv|textgrid|eaf|ctm|stm|rttm|cha|trs|ass|ssa)$/i],
+  ["transcript", endingIn(TRANSCRIPTS)],
   ["other", /\.(doc|odt|rtf|pptx?|xls|ods|7z|rar)$/i],
   ["other", endingIn(COMPRESSIONS)],
   ["other", /\.(mobi|azw3?|kfx|fb2|lit|chm|djvu|o?xps|wp[ds]|hwpx?|pages|fodt|mht(ml)?)$/i],
