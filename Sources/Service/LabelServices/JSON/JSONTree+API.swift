@@ -23,7 +23,7 @@ extension JSONTree {
         case .object(let members): return .object(members.mapValues(\.withShortestNumbers))
         case .number(let text):
             if let integer = Self.wholeNumber(text) { return .number(String(integer)) }
-            guard let number = finiteNumber else { return .string(text) }
+            guard let number = Double(text), number.isFinite else { return .string(text) }
             return .number(String(number))
         }
     }
@@ -73,7 +73,7 @@ extension JSONTree: Codable {
         case .number(let text):
             if let integer = Self.wholeNumber(text) {
                 try container.encode(integer)
-            } else if let number = finiteNumber {
+            } else if let number = Double(text), number.isFinite {
                 try container.encode(number)
             } else {
                 try container.encode(text)
