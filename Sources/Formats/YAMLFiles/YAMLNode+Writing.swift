@@ -1,3 +1,4 @@
+internal import QuorumCore
 internal import Yams
 
 extension YAMLNode {
@@ -68,8 +69,11 @@ extension YAMLNode {
 
     /// Quotes a key unless it is a name in snake case that no version of YAML takes for another type.
     private static func keyNode(_ key: String) -> Node {
-        let isName = key.wholeMatch(of: /[a-z][a-z0-9_]+/) != nil && Bool(key) == nil
-        return isName ? node(key) : quoted(key).node
+        let letters = UInt8(ascii: "a")...UInt8(ascii: "z")
+        let startsWithLetter = key.utf8.first.map(letters.contains) == true
+        let isName = key.utf8.allSatisfy { letters.contains($0) || $0.isASCIIDigit || $0 == UInt8(ascii: "_") }
+        let isBoolean = ["true", "false", "y", "n"].contains(key)
+        return startsWithLetter && isName && !isBoolean ? node(key) : quoted(key).node
     }
 
     private static func node(_ text: String) -> Node {

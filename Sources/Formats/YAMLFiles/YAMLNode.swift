@@ -41,7 +41,7 @@ package struct YAMLNode: Sendable {
     package static func integer(_ value: some BinaryInteger) -> YAMLNode { .scalar(String(value)) }
     package static func bool(_ value: Bool) -> YAMLNode { .scalar(String(value)) }
 
-    /// A scalar that every reader takes for a text, even `no` or `1:30`. Users' text needs this in files for other tools.
+    /// A scalar that every reader takes for a text, even `no` or `1:30`. Use it for users' text.
     package static func quoted(_ text: String) -> YAMLNode {
         var node = scalar(text)
         node.style = .quoted
