@@ -7,6 +7,9 @@ without_dependency_warnings() {
     local line is_dropped=
     while IFS= read -r line || [ -n "$line" ]; do
         case $line in
+            # Package.swift causes these two on purpose, by QUORUM_DATA_ONLY and by compiling file by file.
+            "warning: '$1': dependency '"*"' is not used by any target") is_dropped=${QUORUM_DATA_ONLY:-} ;;
+            "warning: ignoring -num-threads argument"*) is_dropped=1 ;;
             "warning: '$1': "*) is_dropped= ;;
             "warning: '"*"': "*) is_dropped=1 ;;
             " "*) ;;
