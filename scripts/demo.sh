@@ -4,13 +4,13 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/common.sh
 
-# The checks compile in under half of the build's time, so their report comes first. Nothing is compiled twice.
+# The data commands compile without the service, so their report comes first. Nothing is compiled twice.
 build() {
     [ -x .build/debug/quorum ] || say "compiling the checks, which takes about seven minutes on two cores"
-    scripts/build.sh debug --product FirstReport || return
+    QUORUM_DATA_ONLY=1 scripts/build.sh debug || return
     printf '\nA first result after %d min %02d s: the report on %s, a sample with a leak.\n\n' \
         $((SECONDS / 60)) $((SECONDS % 60)) $sample
-    .build/debug/FirstReport $sample || return
+    .build/debug/DataProgram measure $sample --fail-on none || return
     echo
     [ -x .build/debug/quorum ] || say "compiling the rest of Quorum, which takes about eight minutes more"
     scripts/build.sh debug

@@ -2,6 +2,7 @@ internal import Crypto
 internal import FoundationEssentials
 package import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A finished export.
 package struct ExportResult: Sendable {

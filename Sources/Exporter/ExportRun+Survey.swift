@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ExportRun {
     /// The first pass, which selects the examples and assigns them to shards without reading any recording.

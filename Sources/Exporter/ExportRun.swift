@@ -2,6 +2,7 @@ internal import CSystemCalls
 internal import DurableFiles
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// One export. A first pass surveys the version, and a second pass writes the files. All passes share one spool.
 struct ExportRun {

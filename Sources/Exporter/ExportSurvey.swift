@@ -1,5 +1,6 @@
 internal import CoreAlgorithms
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What the first pass finds in the exported examples, for the schema and the dataset card.
 struct ExportSurvey: Sendable {

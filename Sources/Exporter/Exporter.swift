@@ -1,6 +1,7 @@
 internal import DurableFiles
 package import LabelStore
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 /// Writes a frozen dataset version as files a training job reads.
 package enum Exporter {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Finds the speakers that an export's files do not tell apart, and those that are in training and in another split.
 struct SpeakerSurvey {

@@ -8,6 +8,7 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// Cuts a batch of files in this process, stores their blobs and chunks, and then records them in one transaction.
 ///

@@ -2,6 +2,7 @@ import AudioChunker
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// One file's content, and what is asked of it.
 struct FileRequest: Sendable {

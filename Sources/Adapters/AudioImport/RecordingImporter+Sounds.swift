@@ -3,7 +3,8 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import TextAlignment
 
 extension RecordingImporter {

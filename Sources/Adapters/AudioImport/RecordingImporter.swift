@@ -8,6 +8,7 @@ package import LabelStore
 import LabelWorker
 import MediaStorage
 package import QuorumCore
+package import ServiceRecords
 
 /// Adds an import's recordings to the database and the media storage of a data folder. No server has to run.
 package struct RecordingImporter: RecordingStore {

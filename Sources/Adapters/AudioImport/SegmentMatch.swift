@@ -1,5 +1,6 @@
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Which of the wanted segments a recording already has as tasks.
 struct SegmentMatch {

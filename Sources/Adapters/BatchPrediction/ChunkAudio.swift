@@ -5,7 +5,8 @@ import LoopbackAudio
 package import MediaStorage
 package import ModelClient
 import Publishing
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Gives a model the audio of chunks, from files or from a project's storage.
 package struct ChunkAudio: ModelAudio {

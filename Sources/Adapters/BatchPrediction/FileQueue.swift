@@ -1,5 +1,6 @@
 import ModelClient
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 import Transcripts
 

@@ -4,7 +4,9 @@ package import LabelStore
 import LoopbackAudio
 package import MediaStorage
 package import ModelClient
-package import QuorumCore
+package import ModelRuntime
+import QuorumCore
+package import ServiceRecords
 import Transcripts
 
 /// One run of `quorum predict`: checks the inputs, opens the output, and sends what it does not have yet.

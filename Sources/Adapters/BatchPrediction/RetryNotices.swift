@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import Synchronization
 
 /// Says why a run is waiting, once for each reason.

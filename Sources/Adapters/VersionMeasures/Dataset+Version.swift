@@ -3,6 +3,7 @@ package import DatasetReader
 package import Exporter
 package import LabelStore
 import QuorumCore
+import ServiceRecords
 
 extension Dataset {
     /// A frozen version: its splits and recordings, with the votes behind its labels.

@@ -3,6 +3,7 @@ import DatasetReader
 import Exporter
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 import TableIO
 
 /// What a project adds to the evaluation of a version: its models' predictions, and the details of each example.

@@ -5,7 +5,8 @@ import Foundation
 package import LabelServices
 package import LabelStore
 package import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import TableIO
 
 /// Compares a text or a recording with a project's tasks, as `quorum search` does with the rows of a dataset.

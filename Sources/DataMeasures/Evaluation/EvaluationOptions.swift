@@ -30,7 +30,7 @@ package struct EvaluationOptions: Sendable {
     /// By the value of the column `id`.
     package var details: [String: RowDetails] = [:]
     /// For a project's version, how its validation and test were chosen.
-    package var testOrigin: DatasetVersion.TestOrigin?
+    package var testOrigin: TestOrigin?
     package var split: String?
     /// The question of a form to score.
     package var question: String?

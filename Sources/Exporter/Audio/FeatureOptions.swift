@@ -1,5 +1,6 @@
 internal import AudioFeatures
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A model input that an export can compute from each recording.
 package enum FeatureKind: String, Sendable, Codable, CaseIterable {

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Applies the conditions of an `ExportFilter` that relate people's labels to models.
 struct CorrectionSelector: Sendable {

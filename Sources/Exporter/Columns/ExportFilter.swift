@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The conditions that an example must meet to be exported.
 package struct ExportFilter: Sendable, Hashable, Codable, CustomStringConvertible {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The columns of an export. A format writes them all, or picks those it needs.
 struct ExportSchema: Sendable {

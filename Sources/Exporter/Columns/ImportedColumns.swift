@@ -1,4 +1,5 @@
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 internal import TableIO
 
 /// Collects the names and types of the columns that a version's items were imported with.

@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Applies all conditions of an `ExportFilter` during one pass over a version.
 struct RowSelector: Sendable {

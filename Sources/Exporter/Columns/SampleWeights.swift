@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Sample weights from agreement and annotator reliability, computed from a version's frozen votes only.
 ///

@@ -1,5 +1,7 @@
 internal import Consensus
+internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The columns that an export has by default. A list is empty if its columns do not apply to the content.
 struct StandardColumns {

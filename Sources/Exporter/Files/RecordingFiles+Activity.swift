@@ -1,6 +1,7 @@
 internal import FoundationEssentials
 internal import MediaStorage
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// Enough to hide the latency of remote storage.

@@ -1,6 +1,7 @@
 internal import Crypto
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Read access to the audio files of chunks, in a local folder or in remote storage.
 package protocol RecordingFiles: Sendable {

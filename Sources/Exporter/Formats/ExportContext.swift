@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What is known about an export before any file is written.
 struct ExportContext: Sendable {

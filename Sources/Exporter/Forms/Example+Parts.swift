@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Example {
     /// The rows that a task becomes: one for each segment that the question is about, one for each pair of a ranking

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ExportFormat {
     /// Whether the format can hold all fields and questions of a form.

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// The fields of an example, and its label and votes by question.

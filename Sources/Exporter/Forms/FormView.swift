@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// How an export presents a form: with a column for each question, or as the label of one.

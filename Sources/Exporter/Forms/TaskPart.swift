@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What a row is, if its task becomes several.
 final class TaskPart: Sendable {

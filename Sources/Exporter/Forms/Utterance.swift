@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A settled segment, in samples of its chunk.
 struct Utterance: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 /// The examples of one split, laid out as columns for measuring.

@@ -1,5 +1,6 @@
 package import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Checks the rows of an export before any of them is written.
 package protocol ExportGate: Sendable {

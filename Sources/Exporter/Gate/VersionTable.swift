@@ -1,6 +1,7 @@
 internal import Consensus
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 package import TableIO
 
 /// A frozen version loaded into tables, for measuring. Recordings are referenced, not loaded.

@@ -2,6 +2,7 @@ internal import Consensus
 internal import CoreAlgorithms
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import Statistics
 
 /// Measures an export as it is written: inter-annotator agreement, duplicates within and across splits, label counts,

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The votes on the tasks that a version leaves out because they were not settled. They count towards its agreement.
 struct UnsettledVotes {

@@ -1,6 +1,7 @@
 internal import Crypto
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import Transcripts
 
 /// Counts of the answers behind an export's labels.

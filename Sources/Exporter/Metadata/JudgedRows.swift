@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The exported examples that have a judge's verdict, and how many of them are bad. It is the manifest's `judge`.
 struct JudgedRows: Sendable, Hashable, Codable {

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Writes `lineage.jsonl`, which traces each example from its row in a shard back to its source file.
 struct LineageFile {

@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// An export's `manifest.json`: the version it was made from, and the size and checksum of every file.
 package struct Manifest: Sendable, Hashable, Codable {

@@ -5,6 +5,7 @@ internal import DurableFiles
 internal import FoundationEssentials
 internal import Glibc
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Records each finished shard in the staging folder, so that a run after a crash can reuse it.
 ///

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The file of a chunk, which is read once for all the utterances that are cut from it.
 actor SharedRecording {

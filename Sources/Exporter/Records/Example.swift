@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import Synchronization
 
 /// One row of a version, with the key that identifies it in every export.

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// What evaluating needs to know of an example, beyond its row in a `VersionTable`.
 package struct ExampleDetails: Sendable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Builds example keys, which are stable across formats and runs and are safe as file names.
 ///

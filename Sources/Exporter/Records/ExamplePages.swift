@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Reads the examples of a version in order, a page at a time.
 struct ExamplePages: Sendable {

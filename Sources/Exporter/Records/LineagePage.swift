@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A page of examples with the votes, adjudications and predictions behind their labels.
 struct LineagePage: Sendable {

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// A chunk with transcripts that lack word times.
 package struct UntimedChunk: Sendable {

@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ExportRun {
     /// Pairs the chats that meet the conditions with those that do not, in a pass of its own.

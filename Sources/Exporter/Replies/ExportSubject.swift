@@ -1,5 +1,6 @@
 internal import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// What the rows of an export are made of. Only `chat` and `preference` can hold anything but labels.
 package struct ExportSubject: Sendable {

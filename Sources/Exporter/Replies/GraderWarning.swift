@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A `chat` export that teaches a model to grade, although its user may want the chats that were graded.
 ///

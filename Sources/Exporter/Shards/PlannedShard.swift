@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A shard whose examples are known before it is written.
 struct PlannedShard: Sendable, Hashable {

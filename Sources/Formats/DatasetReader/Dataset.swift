@@ -224,7 +224,7 @@ public struct Dataset: Sendable {
     /// `Votes.contestedShare` for each question.
     package var contestedShare = 0.0
     /// For a project's version, how validation and test were chosen.
-    package var testOrigin: DatasetVersion.TestOrigin?
+    package var testOrigin: TestOrigin?
     /// Whether it is a version from before a model's labels were kept out of validation and test.
     package var toleratesModelLabels = false
 

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 struct APITokenJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Token"

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A newly created session with its secret token.
 struct NewSession: Sendable {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Authenticates requests by bearer token or cookie and enforces each endpoint's access rule.
 ///

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Links with which somebody who forgot their password chooses a new one. Only a logged-in person can create one.
 struct ResetLinkController: Controller {

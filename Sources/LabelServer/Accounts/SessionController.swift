@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Logging in with a password, and logging out.
 struct SessionController: Controller {

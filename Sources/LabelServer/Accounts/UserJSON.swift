@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 struct UserJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "User"

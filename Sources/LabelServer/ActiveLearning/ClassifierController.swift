@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The built-in model, which learns from a project's labels.
 struct ClassifierController: Controller {

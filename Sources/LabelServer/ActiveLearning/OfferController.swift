@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Accepting predictions within an error budget.
 struct OfferController: Controller {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Expert review of contested tasks, and corrections of settled ones.
 struct AdjudicationController: Controller {

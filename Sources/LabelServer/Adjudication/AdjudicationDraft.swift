@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An expert's decision on a task, before validation.
 struct AdjudicationDraft: Decodable, Sendable, ConstrainedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A page of contested tasks awaiting an expert.
 struct AdjudicationQueueJSON: Codable, Sendable {

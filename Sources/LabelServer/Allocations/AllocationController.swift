@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Who does what: allocations of tasks, and the skills of members.
 struct AllocationController: Controller {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelStore
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// The audit log.
 struct AuditController: Controller {

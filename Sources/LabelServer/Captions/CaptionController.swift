@@ -8,6 +8,7 @@ import LabelWorker
 import NIOCore
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Captions of uploaded files, and the tasks that correct them.
 struct CaptionController: Controller {

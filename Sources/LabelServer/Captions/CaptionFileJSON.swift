@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A recording or video that was uploaded to get its captions.
 struct CaptionFileJSON: Codable, Sendable, NamedSchema {

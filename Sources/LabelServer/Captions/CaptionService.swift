@@ -2,7 +2,9 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import ModelClient
+import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Receives the files to caption.
 struct CaptionService: Sendable {

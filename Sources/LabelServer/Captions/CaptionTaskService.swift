@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Turns captioned files into tasks, and reads their captions with the corrections.
 struct CaptionTaskService: Sendable {

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// A stretch of a recording in which a model's words do not fit the speech, so that a person should listen to it.
 struct PlaceToCheckJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import TableIO
 
 /// What comes before and after a task's chunk. It is the same for gold tasks, and says nothing about answers.

@@ -4,6 +4,7 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// The chunks next to a task, and moving the cuts between them. These endpoints never return an answer.
 struct CutController: Controller {

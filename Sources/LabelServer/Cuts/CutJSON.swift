@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The chunks before and after a task's chunk. Each is null at the end of the source, and for the rows of a table.
 struct ContextJSON: Codable, Sendable {

@@ -5,6 +5,7 @@ import LabelStore
 import LabelWorker
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// Moves the cut between two audio chunks, or passes an annotator's proposal on to the experts.
 struct CutService: Sendable {

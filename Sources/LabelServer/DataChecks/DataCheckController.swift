@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Checking, cleaning and correcting a dataset that is not in a project. Only its uploader sees it.
 struct DataCheckController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// A dataset from elsewhere, and what checking it has produced.
 struct DataCheckJSON: Codable, Sendable, NamedSchema {

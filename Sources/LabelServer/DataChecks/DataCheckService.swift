@@ -6,6 +6,7 @@ import LabelWorker
 import Logging
 import NIOCore
 import QuorumCore
+import ServiceRecords
 import TableIO
 
 /// Keeps datasets from elsewhere, checks and cleans them, and has a project correct their labels.

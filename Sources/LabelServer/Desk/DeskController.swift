@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// What is left for a person to do, their recent answers, and answers that do not count.
 struct DeskController: Controller {

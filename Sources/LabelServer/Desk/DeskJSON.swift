@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An annotator's own recent work.
 struct DeskJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The bounds of the number of tasks that the caller can answer now. They are equal if the number is exact.
 struct TasksLeftJSON: Codable, Sendable, NamedSchema {

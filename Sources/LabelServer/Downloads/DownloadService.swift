@@ -4,6 +4,7 @@ import LabelStore
 import LabelWorker
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// Reads the tasks of one download a page at a time.
 struct DownloadService: Sendable {

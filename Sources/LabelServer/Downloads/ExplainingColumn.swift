@@ -2,6 +2,7 @@ import Consensus
 import Exporter
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A column of `LabeledTable` that follows the labels, and says what they mean or where they come from.
 enum ExplainingColumn: Sendable {

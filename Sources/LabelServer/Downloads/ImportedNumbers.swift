@@ -4,6 +4,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The numbers and booleans among the cells that were imported from delimited files and sheets, and so stored as text.
 /// A workbook needs their types, because a sheet does not add up text.

@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The layout of tasks as the tables that they came from: the user's own columns in their order, and then the label.
 ///

@@ -4,6 +4,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Lays found tasks out as rows, and writes those as CSV or JSON Lines.
 struct TaskDownload: Sendable {

@@ -5,6 +5,7 @@ import LabelServices
 import LabelStore
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// "Did the fine-tuning help?": models' scores on a version's test split.
 struct EvaluationController: Controller {

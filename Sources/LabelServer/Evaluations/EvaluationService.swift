@@ -4,6 +4,7 @@ import LabelStore
 import LabelWorker
 import Logging
 import QuorumCore
+import ServiceRecords
 
 /// Compares models on a version's test split, in child processes. Neither the upload nor the result is kept.
 struct EvaluationService: Sendable {

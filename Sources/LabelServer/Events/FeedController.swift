@@ -5,6 +5,7 @@ import LabelServices
 import NIOCore
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 
 /// Streams a project's changes as server-sent events (HTML Standard, section 9.2).
 struct FeedController: Controller {

@@ -1,6 +1,7 @@
 import Foundation
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The payload of a `jobs` event.
 struct JobsEventJSON: Encodable {

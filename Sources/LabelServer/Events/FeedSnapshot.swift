@@ -1,5 +1,6 @@
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The state of a project that `ProjectFeed` last read. Each part is nil until it has been polled.
 struct FeedSnapshot: Sendable {

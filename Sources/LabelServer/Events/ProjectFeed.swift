@@ -4,6 +4,7 @@ import Logging
 import NIOCore
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 import Synchronization
 
 /// Notifies subscribers when a project changes, with one database poll for all of them.

@@ -4,6 +4,7 @@ import LabelServices
 import MediaStorage
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Downloads of a whole export as one file, which is packed while it is sent.
 struct ArchiveController: Controller {

@@ -4,7 +4,9 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import ModelClient
+import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Starts exports, and lists their options.
 struct ExportController: Controller {

@@ -2,6 +2,7 @@ import Exporter
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The formats, audio features and extra columns that a project's exports can use.
 struct ExportOptionsJSON: Codable, Sendable, NamedSchema {

@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Listing and deleting the exports that the server keeps.
 struct StoredExportController: Controller {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Flags, questions and comments about tasks. These endpoints never return an answer.
 struct FlagController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A flag or question about a task, with its comments and the task's content.
 struct FlagJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An expert's action on a group, before validation.
 struct GroupActionDraft: Decodable, Sendable, ConstrainedSchema {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Groups of similar tasks, which an expert can label together.
 struct GroupController: Controller {

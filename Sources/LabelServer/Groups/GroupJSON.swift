@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A group of similar tasks, which an expert can label together.
 struct GroupJSON: Codable, Sendable, NamedSchema {

@@ -3,6 +3,7 @@ import LabelServices
 import LabelStore
 import QuorumCore
 import SemanticSimilarity
+import ServiceRecords
 import TextSimilarity
 
 /// Finds similar tasks and proposes them as groups.

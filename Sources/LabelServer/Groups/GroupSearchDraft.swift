@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// The options of a search for groups of similar tasks, before validation.
 struct GroupSearchDraft: Decodable, Sendable, ConstrainedSchema {

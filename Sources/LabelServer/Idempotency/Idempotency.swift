@@ -7,6 +7,7 @@ import LabelStore
 import Logging
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// Makes POST requests safe to retry. A request with an `Idempotency-Key` header
 /// (draft-ietf-httpapi-idempotency-key-header) takes effect once, and every retry receives the first response.

@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// Importing tables, at once or after a preview.
 struct ImportController: Controller {

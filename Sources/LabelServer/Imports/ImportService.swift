@@ -6,6 +6,7 @@ import LabelWorker
 import Logging
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 import TableIO
 import Transcripts
 

@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The list of all that waits for a reviewer. It holds no answer, so reading it keeps the reviewer blind.
 struct InboxController: Controller {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Taking and answering tasks. These endpoints never reveal one annotator's answers to another.
 struct AssignmentController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An annotator's lease on a task.
 struct AssignmentJSON: Codable, Sendable, NamedSchema {

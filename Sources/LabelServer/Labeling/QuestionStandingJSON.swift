@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// How the vote on one question of a form stands. With `each`, it sums up the elements, and its counts are the weakest one's.
 struct QuestionStandingJSON: Codable, Sendable, NamedSchema {

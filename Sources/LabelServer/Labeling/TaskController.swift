@@ -5,6 +5,7 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// Tasks with their answers, and their audio.
 struct TaskController: Controller {

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Explains a task's state, with the votes at each position if it is decided word by word.
 struct TaskExplanation: Sendable {

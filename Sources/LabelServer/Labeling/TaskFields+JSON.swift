@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 extension Form {
     /// A task's fields by name, with the URL of each file in its place. Its other imported columns stay hidden.

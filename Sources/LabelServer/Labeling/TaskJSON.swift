@@ -3,6 +3,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct TaskPageJSON: Codable, Sendable {
     let tasks: [TaskJSON]
@@ -95,7 +96,7 @@ struct TaskJSON: Codable, Sendable, NamedSchema {
         case kept, changed
 
         /// Returns nil if nothing was prefilled.
-        init?(_ annotation: QuorumCore.Annotation) {
+        init?(_ annotation: ServiceRecords.Annotation) {
             guard let suggested = annotation.suggestedKey else { return nil }
             self = suggested == annotation.key ? .kept : .changed
         }

@@ -1,5 +1,6 @@
 import HTTPTypes
 import QuorumCore
+import ServiceRecords
 
 extension Endpoint {
     /// The endpoints that change something but stay available in an archived project. All others are refused.

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Archiving, deleting, restoring and copying projects.
 struct LifecycleController: Controller {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Traces a project's data to the versions and exports that contain it.
 ///

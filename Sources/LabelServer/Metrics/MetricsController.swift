@@ -6,6 +6,7 @@ import LabelWorker
 import NIOCore
 import OTLPTracing
 import QuorumCore
+import ServiceRecords
 
 /// Serves Prometheus metrics.
 struct MetricsController: Controller {

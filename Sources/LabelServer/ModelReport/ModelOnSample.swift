@@ -2,6 +2,7 @@ import ActiveLearning
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// What a project's random sample shows about one model.
 struct ModelOnSample: Sendable {

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import QuorumCore
+import ServiceRecords
 
 /// What a project's models cost and save, and what people would have said in their place.
 struct ModelReportController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Measures what a project's models cost and save.
 struct ModelReportService: Sendable {

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Which labels or answers a figure is based on, from the most to the least trustworthy.
 enum ModelEvidence: String, Codable, Sendable, CaseIterable {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// One set of instructions of a chat model.
 struct JudgeVersionJSON: Codable, Sendable, NamedSchema {

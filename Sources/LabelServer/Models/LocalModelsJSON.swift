@@ -2,7 +2,9 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import ModelClient
+import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 struct LocalModelsJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "LocalModels"

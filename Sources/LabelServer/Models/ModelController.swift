@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 import Transcripts
 
 /// A project's model and its runs.

@@ -3,6 +3,7 @@ import LabelServices
 import LabelStudioXML
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// A model's settings as a client sends them. Omitted fields take their defaults, except for the key.
 struct ModelDraft: Decodable, Sendable, ConstrainedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A project's model, without its key.
 struct ModelJSON: Codable, Sendable, NamedSchema {

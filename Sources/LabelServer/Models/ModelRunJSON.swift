@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct ModelRunJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "ModelRun"

@@ -5,6 +5,7 @@ import LabelWorker
 import ModelClient
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 
 /// Connects a project to its model, and starts its runs.
 struct ModelService: Sendable {

@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// Asks a model about one made-up item, to find a wrong address, key or name. No task leaves the server.
 struct ModelTrial {

@@ -2,6 +2,7 @@ import Foundation
 import HTTPTypes
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// Builds the OpenAPI 3.1 document from the controllers' endpoint declarations.
 ///

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Single sign-on through an OpenID Connect provider.
 struct LoginController: Controller {

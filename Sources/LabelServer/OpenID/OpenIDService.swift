@@ -4,6 +4,7 @@ import LabelStore
 import LabelWorker
 import Logging
 import QuorumCore
+import ServiceRecords
 
 /// Logs users in through an OpenID Connect provider and maps their identities to accounts.
 ///

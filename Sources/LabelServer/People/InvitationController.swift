@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Invitations to a project. Managers create them, and anyone with the link can accept one.
 struct InvitationController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct InvitationJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Invitation"

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The people who have used a team link, and wait for a manager's decision.
 struct JoinRequestController: Controller {

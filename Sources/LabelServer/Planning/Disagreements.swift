@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Counts the pairs of words or labels between which people's answers to the same task differ.
 struct Disagreements {

@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Progress over time, and what each person did. Nothing here reads more than a sample of the answers.
 struct PlanningController: Controller {

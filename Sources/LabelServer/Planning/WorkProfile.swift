@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// How one person has worked lately.
 struct WorkProfile: Sendable {

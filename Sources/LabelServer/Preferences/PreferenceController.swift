@@ -4,6 +4,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The caller's own settings for the pages, such as keys and snippets. Only the pages know what the values mean.
 struct PreferenceController: Controller {

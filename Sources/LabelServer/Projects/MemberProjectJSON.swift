@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The fields of `ProjectJSON`, plus the caller's role and permissions, and whether the project is archived.
 struct MemberProjectJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct ProgressJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Progress"

@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The result of applying a JSON Merge Patch to a project's settings.
 struct ProjectEdit {

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// The rule for accepting predictions, before validation.
 struct AcceptanceDraft: Decodable, Sendable, ConstrainedSchema {

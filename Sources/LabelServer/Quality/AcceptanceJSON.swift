@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A batch of model predictions that were accepted as labels.
 struct AcceptanceJSON: Codable, Sendable, NamedSchema {

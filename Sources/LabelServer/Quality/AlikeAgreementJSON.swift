@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// How often a person and a model agree with the other people. Both are measured alike, on the same tasks: one person's
 /// answer is set aside, and that answer and the model's are each compared with the rest, without partial credit.

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Accumulates the quality of each question of a form.
 struct FormStatistics: Sendable {

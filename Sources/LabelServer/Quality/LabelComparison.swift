@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 
 /// How an answer or a prediction compares with the label of its task.
 struct LabelComparison: Sendable {

@@ -1,6 +1,7 @@
 import Consensus
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Accumulates a project's answers as integer-coded votes, along with each annotator's statistics.
 struct ProjectVotes: Sendable {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Caches each project's statistics until its answers or labels change.
 actor QualityCache<Quality: Sendable> {

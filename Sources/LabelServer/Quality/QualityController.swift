@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import QuorumCore
+import ServiceRecords
 
 /// Label quality statistics.
 struct QualityController: Controller {

@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A project's inter-annotator agreement, and the accuracy of each annotator and model.
 struct QualityJSON: Codable, Sendable, NamedSchema {

@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Measures the reliability of a project's labels, annotators and models.
 struct QualityService: Sendable {

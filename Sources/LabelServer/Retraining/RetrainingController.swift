@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The labels that are new since a project's latest model, and how many of them cause `training.ready`.
 struct RetrainingController: Controller {

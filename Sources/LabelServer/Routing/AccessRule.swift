@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 
 /// Who may call an endpoint.
 enum Access: Sendable, Hashable {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 extension Endpoint {
     /// The calls that decide or download tasks, or change what an operation depends on.

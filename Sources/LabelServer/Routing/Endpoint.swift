@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import QuorumCore
+import ServiceRecords
 
 /// One API call: its declaration and its handler.
 ///

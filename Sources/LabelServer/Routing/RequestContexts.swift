@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// The context of any request, authenticated or not.
 package struct BaseRequestContext: RequestContext {

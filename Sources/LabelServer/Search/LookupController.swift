@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// "Is this in the data?": copies of a text or a recording among a project's tasks.
 struct LookupController: Controller {

@@ -4,6 +4,7 @@ import LabelStore
 import LabelWorker
 import Logging
 import QuorumCore
+import ServiceRecords
 
 /// Looks for copies of a text or a recording by comparing it with every task, in a child process.
 struct LookupService: Sendable {

@@ -2,6 +2,7 @@ import Foundation
 import Hummingbird
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// The query parameters that make up a `TaskFilterJSON`.
 struct TaskFilterParameters: Sendable {

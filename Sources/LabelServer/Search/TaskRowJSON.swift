@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A task as a row of a table.
 struct TaskRowJSON: Codable, Sendable, NamedSchema {

@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Searching a project's tasks, and downloading the matches.
 struct TaskSearchController: Controller {

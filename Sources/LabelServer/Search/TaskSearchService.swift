@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Finds tasks, and decides whose answers the reader sees.
 ///

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Spot checks of a random sample of settled labels.
 struct SpotCheckController: Controller {

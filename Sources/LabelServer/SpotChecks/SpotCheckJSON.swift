@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import Statistics
 
 struct SpotCheckJSON: Codable, Sendable, NamedSchema {

@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Erasing a file or a speaker's data, on request or by retention rules.
 struct ErasureController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A request to erase data, before validation.
 struct ErasureDraft: Decodable, Sendable, ConstrainedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An uploaded file whose retention period has ended.
 struct ExpiredSourceJSON: Codable, Sendable, ConstrainedSchema {

@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// A project's storage usage, quota, and upload and retention rules.
 struct StorageController: Controller {

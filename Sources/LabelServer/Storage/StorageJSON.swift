@@ -2,6 +2,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 struct StorageJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Storage"

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// Upload and retention rules, before validation. `StorageJSON` and `RetentionJSON` document the fields.
 struct StorageRulesDraft: Decodable, Sendable, ConstrainedSchema {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Discarding, labeling and sending back any number of tasks at once.
 struct TaskActionController: Controller {

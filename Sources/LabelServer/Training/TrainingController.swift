@@ -6,6 +6,7 @@ import LabelWorker
 import MediaStorage
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Training a speech model on a project's recordings.
 struct TrainingController: Controller {

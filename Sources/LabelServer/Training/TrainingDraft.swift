@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import ModelClient
+import ModelRuntime
 import QuorumCore
 
 struct TrainingDraft: Decodable, Sendable, ConstrainedSchema {

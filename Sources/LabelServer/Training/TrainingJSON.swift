@@ -2,6 +2,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// The training of a speech model on a project's recordings.
 struct TrainingJSON: Codable, Sendable, NamedSchema {

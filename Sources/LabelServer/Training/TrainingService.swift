@@ -2,7 +2,9 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import ModelClient
+import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Plans and starts the training of a speech model.
 struct TrainingService: Sendable {

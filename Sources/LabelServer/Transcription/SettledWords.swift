@@ -2,6 +2,7 @@ import Consensus
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// The frequent words of a project's settled transcripts, which are suggested to people while they type.

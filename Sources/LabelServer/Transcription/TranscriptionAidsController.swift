@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The tags, glossary and known words that help people write transcripts.
 struct TranscriptionAidsController: Controller {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// How far an uploaded transcript, text or archive has been imported.
 struct CompanionJSON: Codable, Sendable, NamedSchema {

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// A language, and the conditions that a file must meet to get it. Without any, all files do.
 struct LanguageDraft: Decodable, Sendable, ConstrainedSchema {

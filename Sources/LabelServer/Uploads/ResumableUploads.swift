@@ -5,6 +5,7 @@ import LabelStore
 import LabelWorker
 import NIOCore
 import QuorumCore
+import ServiceRecords
 
 /// Receives files in pieces, so that an interrupted upload can resume.
 ///

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// An uploaded file or an imported table.
 struct SourceJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct SourcePageJSON: Codable, Sendable {
     let sources: [SourceJSON]

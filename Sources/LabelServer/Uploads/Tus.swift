@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// The header fields of tus 1.0 (https://tus.io/protocols/resumable-upload, 1.0.0).
 extension HTTPField.Name {

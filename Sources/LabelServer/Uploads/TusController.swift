@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// Resumable uploads over the tus 1.0 protocol.
 struct TusController: Controller {

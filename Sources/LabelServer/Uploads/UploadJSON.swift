@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// The state of a resumable upload.
 struct UploadJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The validated name and details of an uploaded file.
 struct UploadMetadata: Sendable {

@@ -3,6 +3,7 @@ import LabelServices
 import LabelStore
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 /// Receives files in a single request. A file is flushed to disk before it is recorded, and is stored under its hash,
 /// never under a name that the client chose.

@@ -6,6 +6,7 @@ import LabelStore
 import MediaStorage
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Decisions that a problem in a version's report is acceptable. Each change has the version checked again.
 struct AcceptedProblemController: Controller {

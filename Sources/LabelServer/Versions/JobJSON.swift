@@ -2,6 +2,7 @@ import Exporter
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// A background job that chunks or captions an uploaded file, or measures, exports or trains on a version.
 struct JobJSON: Codable, Sendable, NamedSchema {

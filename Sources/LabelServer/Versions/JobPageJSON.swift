@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 struct JobPageJSON: Codable, Sendable {
     let jobs: [JobJSON]

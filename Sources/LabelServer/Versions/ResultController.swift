@@ -3,6 +3,7 @@ import HTTPTypes
 import Hummingbird
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// Downloads of a version's report and exports.
 struct ResultController: Controller {

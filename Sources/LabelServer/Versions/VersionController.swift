@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// What the list of versions leaves out unless it is asked for.
 private enum UnlistedVersions: String, CaseIterable, Sendable {

@@ -3,6 +3,7 @@ import Hummingbird
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Tags of dataset versions, and the differences between versions.
 struct VersionHistoryController: Controller {

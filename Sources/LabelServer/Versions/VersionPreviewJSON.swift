@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The rows and splits of the version that freezing would give now.
 struct VersionPreviewJSON: Codable, Sendable, NamedSchema {

@@ -1,6 +1,7 @@
 import LabelServices
 import LabelWorker
 import QuorumCore
+import ServiceRecords
 
 struct DeliveryJSON: Codable, Sendable, NamedSchema {
     static let schemaName = "Delivery"

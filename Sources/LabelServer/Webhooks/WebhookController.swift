@@ -5,6 +5,7 @@ import LabelStore
 import LabelWorker
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 
 /// A project's webhooks and their deliveries.
 struct WebhookController: Controller {

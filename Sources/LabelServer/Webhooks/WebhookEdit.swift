@@ -1,6 +1,7 @@
 import Foundation
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// A webhook's editable fields after a JSON Merge Patch.
 struct WebhookEdit: Codable, ConstrainedSchema {

@@ -1,5 +1,6 @@
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 struct WebhookJSON: Codable, Sendable, ConstrainedSchema, NamedSchema {
     static let schemaName = "Webhook"

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension AudioSpan {
     /// The largest difference in seconds that the rounding of timestamps explains.

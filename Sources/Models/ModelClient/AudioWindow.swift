@@ -1,6 +1,7 @@
 import AudioFeatures
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// Joins adjacent chunks into the audio that speech models take: a 16 kHz, 16-bit mono WAV file.
 package enum AudioWindow {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 package import TextAlignment
 
 /// One chunk or text for a model to answer.

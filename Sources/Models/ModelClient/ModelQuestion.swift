@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// What a model is asked about each item.
 package struct ModelQuestion: Sendable, Hashable {

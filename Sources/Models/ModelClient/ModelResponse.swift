@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A model's answer to one item.
 package struct ModelAnswer: Sendable, Hashable {

@@ -1,5 +1,7 @@
+package import ModelRuntime
 import OutboundHTTP
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A client for one protocol of model servers. `PredictionLoop` adds retries and limits.
 package protocol Predictor: Sendable {

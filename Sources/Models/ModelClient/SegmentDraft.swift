@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 import Transcripts
 
 /// Turns what a model has heard into an answer to a form: segments, and their words if the form asks for those.

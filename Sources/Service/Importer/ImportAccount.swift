@@ -1,6 +1,7 @@
 package import DatasetReader
 package import LabelStore
 package import QuorumCore
+import ServiceRecords
 
 /// What became of the records and fields of a file, and what its reader stored.
 package struct ImportAccount: Sendable {

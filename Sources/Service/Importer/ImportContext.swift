@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What a reader knows about the import that it reads for.
 struct ImportContext: Sendable {

@@ -1,5 +1,6 @@
 internal import DatasetReader
 package import QuorumCore
+internal import ServiceRecords
 package import TableIO
 
 /// A kind of file that can be imported: how to recognise it, and how to read it.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 package import TableIO
 
 /// What a file's rows contain.

@@ -2,6 +2,7 @@ package import DatasetReader
 internal import FileHashing
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Imports items, predictions and annotations from files into a project.
 ///

@@ -2,6 +2,7 @@ internal import DatasetReader
 internal import FileHashing
 package import LabelStore
 package import QuorumCore
+internal import ServiceRecords
 package import TableIO
 
 /// Reads a file's items without a project, with the identities and the validation that an import would give them.

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension [ImportedItem] {
     /// Orders each item's answers so that the most common one is the first to reach the quorum.

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension AudioSpan {
     /// The storage key of the chunk's waveform, which is stored next to its audio.

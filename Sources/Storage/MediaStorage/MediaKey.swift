@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Builds storage keys. `DeclaredFile` in `LabelStore` has the rules for each kind of file.
 package enum MediaKey {

@@ -5,6 +5,7 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// A server's data folder, as opened by the other commands.
 struct DataFolder {

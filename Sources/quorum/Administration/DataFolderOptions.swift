@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import LabelStore
 import LabelWorker
 import MediaStorage

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import Foundation
 import Importer
 import LabelServices
@@ -6,6 +7,7 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// `quorum erase`: erases a user's identity, a speaker's data or a source file.
 struct EraseCommand: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import LabelStore
 
 /// `quorum inventory`: lists what a server stores, and what erasure does to it.

@@ -3,6 +3,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum job`: lists and cancels background jobs.
 struct JobCommand: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import LabelStore
 
 /// `quorum person`: lists the personal data stored about someone.

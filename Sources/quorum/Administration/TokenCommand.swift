@@ -1,7 +1,8 @@
-public import ArgumentParser
+import ArgumentParser
 import LabelServices
 import LabelStore
-public import QuorumCore
+import QuorumCore
+import ServiceRecords
 
 /// `quorum token`: manages API tokens directly in the database.
 struct TokenCommand: AsyncParsableCommand {

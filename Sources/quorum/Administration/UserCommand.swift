@@ -2,6 +2,7 @@ import ArgumentParser
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum user`: manages accounts directly in the database.
 struct UserCommand: AsyncParsableCommand {

@@ -1,8 +1,10 @@
 import ArgumentParser
+import CommandSupport
 import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum user reset`: unlocks an account and revokes access from anyone who compromised it.
 struct UserResetCommand: AsyncParsableCommand {

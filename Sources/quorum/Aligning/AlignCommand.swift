@@ -1,5 +1,6 @@
 import ArgumentParser
 import BatchPrediction
+import CommandSupport
 import DataMeasures
 import Documents
 import DurableFiles

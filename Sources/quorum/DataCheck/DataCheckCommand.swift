@@ -1,6 +1,9 @@
 import ArgumentParser
 import AudioChunker
+import CommandSupport
 import DataChecks
+import DataCommands
+import DataMeasures
 import Foundation
 import LabelWorker
 import QuorumCore
@@ -78,7 +81,7 @@ struct DataCheckCommand: ParsableCommand {
     private static var steps: DataCheckSteps {
         let status = StatusLine(isShown: false, printsLines: true)
         return DataCheckSteps(
-            measureSettings: { try CheckOptions.parse([]).settings(memory: nil, file: $0) },
+            measureSettings: { try .commandLineDefaults(file: $0) },
             onProgress: { status.show($0, fraction: $1) })
     }
 }

@@ -1,5 +1,7 @@
 import ArgumentParser
 import AudioChunker
+import CommandSupport
+import DataCommands
 import LabelServices
 import QuorumCore
 import VersionMeasures

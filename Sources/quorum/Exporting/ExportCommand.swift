@@ -1,6 +1,7 @@
 import ArgumentParser
 import BatchPrediction
 import CSystemCalls
+import CommandSupport
 import DataMeasures
 import Exporter
 import Foundation
@@ -8,8 +9,10 @@ import LabelStore
 import LabelWorker
 import MediaStorage
 import ModelClient
+import ModelRuntime
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// `quorum export`: writes a frozen dataset version as files a training job reads.
 struct ExportCommand: AsyncParsableCommand {

@@ -1,3 +1,4 @@
+import CommandSupport
 import Exporter
 import Foundation
 import Synchronization

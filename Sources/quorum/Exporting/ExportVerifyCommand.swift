@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import DataMeasures
 import Exporter
 import QuorumCore

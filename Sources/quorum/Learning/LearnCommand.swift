@@ -2,6 +2,7 @@ import ActiveLearning
 import ArgumentParser
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum learn`: the child process in which a worker trains a project's built-in model.
 struct LearnCommand: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import AudioChunker
+import CommandSupport
 import Foundation
 import LabelServices
 import LabelStore

@@ -1,5 +1,6 @@
 import ArgumentParser
 import QuorumCore
+import ServiceRecords
 
 /// Options that limit how fast a model is called and what it may cost.
 struct ModelLimitOptions: ParsableArguments {

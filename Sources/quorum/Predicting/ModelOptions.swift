@@ -1,8 +1,11 @@
 import ArgumentParser
+import CommandSupport
 import DatasetReader
 import Foundation
 import ModelClient
+import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Options that name a model and its server.
 struct ModelOptions: ParsableArguments {

@@ -1,10 +1,13 @@
 import ArgumentParser
 import BatchPrediction
+import CommandSupport
+import DataCommands
 import Exporter
 import Foundation
 import LabelStore
 import ModelClient
 import QuorumCore
+import ServiceRecords
 import TableIO
 
 /// `quorum predict`: runs a model over files or a version, and writes predictions for `quorum import`.

@@ -1,7 +1,9 @@
-public import ArgumentParser
+import ArgumentParser
 import BatchPrediction
+import CommandSupport
 import Importer
 public import QuorumCore
+import ServiceRecords
 
 /// Options for reading the inputs of `quorum predict`. The columns are those of `quorum import`.
 struct PredictionInputOptions: ParsableArguments {

@@ -1,6 +1,7 @@
 import BatchPrediction
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 extension PredictionRun {
     init(

@@ -2,6 +2,7 @@ public import ArgumentParser
 import Foundation
 import ModelClient
 public import QuorumCore
+import ServiceRecords
 
 /// Options that say what to ask a model if there is no project.
 struct QuestionOptions: ParsableArguments {

@@ -2,6 +2,7 @@ import ArgumentParser
 import Importer
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Options that map a table's columns to import fields.
 struct ImportColumnOptions: ParsableArguments {

@@ -1,11 +1,13 @@
 import ArgumentParser
 import AudioChunker
 import AudioImport
+import CommandSupport
 import Foundation
 import Importer
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import TableIO
 
 /// `quorum import`: imports items, predictions and answers into a project.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 /// How `quorum import` cuts the recordings and documents that it is given.
 struct ImportRecordingOptions: ParsableArguments {

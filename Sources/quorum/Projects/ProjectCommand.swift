@@ -1,8 +1,10 @@
 import ArgumentParser
+import CommandSupport
 import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum project`: manages projects directly in the database.
 struct ProjectCommand: AsyncParsableCommand {

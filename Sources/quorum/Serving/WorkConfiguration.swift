@@ -1,4 +1,5 @@
 import ArgumentParser
+import CommandSupport
 import DatasetReader
 import Foundation
 import LabelWorker

@@ -2,7 +2,7 @@ import Dispatch
 import Foundation
 import Glibc
 import LabelServices
-import LabelWorker
+import QuorumCore
 
 /// Sends this process SIGTERM when the worker that started it has exited.
 struct ParentWatch {

@@ -1,8 +1,10 @@
 import ArgumentParser
+import CommandSupport
 import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// `quorum lineage`: traces data forward to versions and exports.
 struct LineageCommand: AsyncParsableCommand {

@@ -1,7 +1,9 @@
 import ArgumentParser
+import CommandSupport
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import VersionMeasures
 
 /// `quorum version`: manages dataset versions directly in the database.

@@ -1,9 +1,11 @@
 import ArgumentParser
+import CommandSupport
 import Exporter
 import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct VersionDiffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

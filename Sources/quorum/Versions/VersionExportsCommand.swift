@@ -1,7 +1,9 @@
 import ArgumentParser
+import CommandSupport
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct VersionExportsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -2,6 +2,7 @@ import ArgumentParser
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 struct VersionTagCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

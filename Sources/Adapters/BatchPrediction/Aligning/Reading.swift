@@ -1,6 +1,7 @@
 import LabelStore
 import ModelClient
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// One recording's chunks in order, and what a recogniser heard in it.

@@ -4,6 +4,7 @@ package import Exporter
 import Foundation
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// Captions recordings one after the other, each in a file of its own name.
 package struct CaptionBatch {

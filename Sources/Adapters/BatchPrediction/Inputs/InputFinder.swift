@@ -3,6 +3,7 @@ import DatasetReader
 import Foundation
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import TableIO
 import Transcripts
 

@@ -6,6 +6,7 @@ import LabelStore
 import LabelWorker
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// One chunk, passage or table row to predict.
 struct InputItem: Sendable {

@@ -4,6 +4,7 @@ import Importer
 import LabelStore
 import ModelClient
 import QuorumCore
+import ServiceRecords
 import TableIO
 
 /// Reads the items of all inputs in order. A recording is cut only when its turn comes, and its chunks are removed

@@ -1,6 +1,7 @@
 import Foundation
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// The output of `quorum predict` with its journal. Whenever the process ends, the next run can tell from the two what
 /// was answered and what may have been billed.

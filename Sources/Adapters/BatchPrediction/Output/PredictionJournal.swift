@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// The format of the file beside an output that records what its rows cannot: the run's settings, the requests that
 /// brought no row, and the cost. It is a header and then one entry per line, and holds no texts.

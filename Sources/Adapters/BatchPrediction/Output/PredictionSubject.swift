@@ -4,6 +4,7 @@ import DatasetReader
 import Importer
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// What a row of predictions is about, in the terms that `quorum import` resolves to tasks.
 struct PredictionSubject: Sendable {

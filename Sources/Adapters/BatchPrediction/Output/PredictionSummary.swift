@@ -2,6 +2,7 @@ import AudioChunker
 import Exporter
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// What `quorum predict` reports. The counts include what earlier runs made of the same inputs.
 package struct PredictionSummary: Sendable, Encodable {

@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// Collects what a person should know about each recording: its places to check, and whether it has no speech.
 struct RecordingRemarks: Sendable {

@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 
 /// What requests used, and what that cost at the prices of their run.
 struct Spending: Sendable, Codable {

@@ -141,13 +141,6 @@ extension Form {
     package func question(agree: Int) -> any Question { bareQuestion?.question ?? FormQuestion(self, agree: agree) }
 }
 
-extension Project {
-    package var question: any Question { form.question(agree: policy.agree) }
-
-    /// Compares answers question by question, however they are stored.
-    package var formQuestion: FormQuestion { FormQuestion(form, agree: policy.agree) }
-}
-
 extension QuorumPolicy {
     /// A question whose answers can be matched in this way.
     var question: any Question {

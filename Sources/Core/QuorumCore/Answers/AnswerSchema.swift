@@ -1,17 +1,17 @@
 /// The labels and scale of a question, and the checks of values against them.
-public struct AnswerSchema: Sendable, Hashable {
-    public static let maxSpans = 1000
+package struct AnswerSchema: Sendable, Hashable {
+    package static let maxSpans = 1000
     /// In Unicode scalars.
-    public static let maxTranscriptLength = 10_000
+    package static let maxTranscriptLength = 10_000
     private static let maxListedLabels = 100
 
-    public let kind: TaskKind
+    package let kind: TaskKind
     /// The labels that the project defines; empty if its kind has none.
-    public let labels: [String]
+    package let labels: [String]
     /// The rating scale, if answers are numbers.
-    public let scale: RatingScale?
+    package let scale: RatingScale?
 
-    public init(kind: TaskKind, labels: [String], scale: RatingScale?) {
+    package init(kind: TaskKind, labels: [String], scale: RatingScale?) {
         self.kind = kind
         self.labels = labels
         self.scale = scale
@@ -108,15 +108,15 @@ public struct AnswerSchema: Sendable, Hashable {
 }
 
 /// An invalid answer.
-public struct AnswerError: Error, Equatable {
+package struct AnswerError: Error, Equatable {
     /// The path of the invalid field, such as `answer` or `answer.2.label`.
-    public let field: String
+    package let field: String
     /// What is wrong and how to fix it.
-    public var message: String { reason.text }
+    package var message: String { reason.text }
     package let reason: Message
 
     @_disfavoredOverload
-    public init(_ field: String, _ message: some StringProtocol) {
+    package init(_ field: String, _ message: some StringProtocol) {
         self.init(field, Message(verbatim: String(message)))
     }
 

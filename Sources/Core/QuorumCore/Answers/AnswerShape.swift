@@ -1,7 +1,7 @@
 /// What an answer looks like, whatever the question was.
 ///
 /// Each has a `Question` in `Consensus`. `CanonicalAnswer` describes how they are stored.
-public enum AnswerShape: String, Sendable, Codable, CaseIterable {
+package enum AnswerShape: String, Sendable, Codable, CaseIterable {
     /// Free text, such as a transcript.
     case text
     /// Exactly one label: one of the project's, or one of `TaskKind.fixedLabels`.
@@ -22,7 +22,7 @@ public enum AnswerShape: String, Sendable, Codable, CaseIterable {
     case relations
 
     /// The ways to compare answers of this shape. The first is the default.
-    public var matches: [QuorumMatch] {
+    package var matches: [QuorumMatch] {
         switch self {
         case .text: [.word, .answer]
         case .label, .form: [.answer]

@@ -1,5 +1,5 @@
 /// The answers to a pairwise task.
-public enum PairwiseChoice: String, Sendable, Codable, CaseIterable {
+package enum PairwiseChoice: String, Sendable, Codable, CaseIterable {
     /// The first text is better.
     case a
     /// The second text is better.

@@ -1,12 +1,12 @@
 /// A range of integer ratings, such as 1 to 5.
-public struct RatingScale: Sendable, Hashable {
+package struct RatingScale: Sendable, Hashable {
     /// The allowed number of points on a scale.
-    public static let sizes = 2...101
+    package static let sizes = 2...101
     private static let bounds = -999_999...999_999
-    public static let `default` = RatingScale(unchecked: 1, 5)
+    package static let `default` = RatingScale(unchecked: 1, 5)
 
-    public let lowest: Int
-    public let highest: Int
+    package let lowest: Int
+    package let highest: Int
 
     private init(unchecked lowest: Int, _ highest: Int) {
         self.lowest = lowest
@@ -14,21 +14,21 @@ public struct RatingScale: Sendable, Hashable {
     }
 
     /// - Throws: `RatingScaleError` unless there are 2 to 101 points, each of at most six digits.
-    public init(lowest: Int, highest: Int) throws(RatingScaleError) {
+    package init(lowest: Int, highest: Int) throws(RatingScaleError) {
         guard Self.bounds.contains(lowest), Self.bounds.contains(highest),
             Self.sizes.contains(highest - lowest + 1)
         else { throw RatingScaleError(lowest: lowest, highest: highest) }
         self.init(unchecked: lowest, highest)
     }
 
-    public var points: ClosedRange<Int> { lowest...highest }
+    package var points: ClosedRange<Int> { lowest...highest }
 }
 
-public struct RatingScaleError: Error, Explained, Equatable, CustomStringConvertible {
-    public let lowest: Int
-    public let highest: Int
+package struct RatingScaleError: Error, Explained, Equatable, CustomStringConvertible {
+    package let lowest: Int
+    package let highest: Int
 
-    public var description: String { explanation.text }
+    package var description: String { explanation.text }
 
     package var explanation: Message {
         "A scale from \(lowest) to \(highest) is not valid; use whole numbers of at most six digits with 2 to "

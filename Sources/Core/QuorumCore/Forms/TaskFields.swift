@@ -16,10 +16,6 @@ package struct TaskFields: Sendable, Equatable {
         if let pair { (values["a"], values["b"]) = (.string(pair.a), .string(pair.b)) }
     }
 
-    package init(of form: Form, in content: ChunkContent) {
-        self.init(of: form, text: content.text, metadata: content.metadata, pair: content.pair)
-    }
-
     /// The items of a list, or the turns of a chat.
     package func elements(of field: String) -> [JSONTree] { values[field]?.elements ?? [] }
 
@@ -35,8 +31,4 @@ package struct TaskFields: Sendable, Equatable {
 
     /// The text of a field, an item or a turn.
     package static func text(of value: JSONTree?) -> String? { value?.text ?? value?["content"]?.text }
-}
-
-extension ChunkContent {
-    package var pair: TextPair? { if case .text(let span) = self { span.pair } else { nil } }
 }

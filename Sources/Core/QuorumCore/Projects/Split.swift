@@ -1,5 +1,5 @@
 /// The partition of a dataset that an example belongs to.
-public enum Split: String, Sendable, Codable, CaseIterable, Comparable {
+package enum Split: String, Sendable, Codable, CaseIterable, Comparable {
     case train, validation, test
 
     /// Reads the name that a dataset gives a split, such as `dev`, `Testing` or `train-clean-100`.
@@ -21,7 +21,7 @@ public enum Split: String, Sendable, Codable, CaseIterable, Comparable {
         }
     }
 
-    public static func < (lhs: Split, rhs: Split) -> Bool { lhs.order < rhs.order }
+    package static func < (lhs: Split, rhs: Split) -> Bool { lhs.order < rhs.order }
 
     private var order: Int {
         switch self {
@@ -33,12 +33,12 @@ public enum Split: String, Sendable, Codable, CaseIterable, Comparable {
 }
 
 /// The fraction of examples in each split. Whole groups are assigned to splits, never single rows.
-public struct SplitRatios: Sendable, Hashable, Codable {
-    public let train: Double
-    public let validation: Double
-    public let test: Double
+package struct SplitRatios: Sendable, Hashable, Codable {
+    package let train: Double
+    package let validation: Double
+    package let test: Double
 
-    public static let `default` = SplitRatios(unchecked: 0.8, 0.1, 0.1)
+    package static let `default` = SplitRatios(unchecked: 0.8, 0.1, 0.1)
 
     private init(unchecked train: Double, _ validation: Double, _ test: Double) {
         self.train = train
@@ -47,7 +47,7 @@ public struct SplitRatios: Sendable, Hashable, Codable {
     }
 
     /// - Throws: `SplitRatiosError` unless each ratio is in 0...1 and they sum to 1.
-    public init(train: Double, validation: Double, test: Double) throws(SplitRatiosError) {
+    package init(train: Double, validation: Double, test: Double) throws(SplitRatiosError) {
         let all = [train, validation, test]
         guard all.allSatisfy({ $0 >= 0 && $0 <= 1 }), abs(all.reduce(0, +) - 1) < 1e-9 else {
             throw SplitRatiosError(train: train, validation: validation, test: test)
@@ -56,12 +56,12 @@ public struct SplitRatios: Sendable, Hashable, Codable {
     }
 }
 
-public struct SplitRatiosError: Error, Explained, Equatable, CustomStringConvertible {
-    public let train: Double
-    public let validation: Double
-    public let test: Double
+package struct SplitRatiosError: Error, Explained, Equatable, CustomStringConvertible {
+    package let train: Double
+    package let validation: Double
+    package let test: Double
 
-    public var description: String { explanation.text }
+    package var description: String { explanation.text }
 
     package var explanation: Message {
         "The split ratios (train \(train), validation \(validation), test \(test)) must each be from 0 to 1 "

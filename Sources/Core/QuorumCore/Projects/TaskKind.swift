@@ -28,7 +28,7 @@ public enum TaskKind: String, Sendable, Codable, CaseIterable {
         .transcription, .classification, .multilabel, .rating, .span, .pairwise,
     ]
 
-    public var answerShape: AnswerShape {
+    package var answerShape: AnswerShape {
         switch self {
         case .transcription, .text: .text
         case .classification, .pairwise: .label

@@ -4,7 +4,7 @@ extension Timestamp {
     /// The time in UTC, such as `2026-03-01T09:30:00.250Z`.
     ///
     /// Milliseconds are always included, so the strings sort chronologically for the years 0 to 9999.
-    public var iso8601: String {
+    package var iso8601: String {
         var (days, millisecond) = milliseconds.quotientAndRemainder(dividingBy: Self.millisecondsPerDay)
         if millisecond < 0 {
             days -= 1
@@ -34,7 +34,7 @@ extension Timestamp {
     /// Fractional seconds are truncated to milliseconds. A time without a zone such as `Z` or `+01:00` is UTC.
     ///
     /// - Returns: nil for any other text, and for dates and times that do not exist.
-    public init?(iso8601 text: String) {
+    package init?(iso8601 text: String) {
         var text = text
         let parsed = text.withUTF8 {
             ISO8601Parser.dateTime(UnsafeRawBufferPointer($0), allowing: [.lowercase, .emptyFraction, .trailingColon])

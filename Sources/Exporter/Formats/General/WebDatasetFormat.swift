@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Tar files in which each example is a run of members named `KEY.EXT`, sorted by extension.
 struct WebDatasetFormat: DatasetFormat {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Sound events as AudioSet's strong labels, and again in the layout of DCASE, which the scoring tools read.
 struct AudioSetFormat: DatasetFormat {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// NIST's speaker turns, as a corpus for pyannote. Each task is a recording, because speakers are local to it.
 struct RTTMFormat: DatasetFormat {

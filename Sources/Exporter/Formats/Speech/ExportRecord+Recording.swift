@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ExportRecord {
     private static let filesPerFolder = 1000

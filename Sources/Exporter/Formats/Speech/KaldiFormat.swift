@@ -1,5 +1,6 @@
 internal import Crypto
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 /// Kaldi data directories. Each example is a recording with one utterance, whose ID is `SPEAKER-KEY`.

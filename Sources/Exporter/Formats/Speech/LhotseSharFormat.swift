@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Lhotse Shar: each shard is a file of cuts and one tar file per binary field, all in the same order.
 ///

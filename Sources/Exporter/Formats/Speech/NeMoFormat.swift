@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// NVIDIA NeMo manifests: one JSON Lines file per split, which refers to recordings by relative path.
 struct NeMoFormat: DatasetFormat {

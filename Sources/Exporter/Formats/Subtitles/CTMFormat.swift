@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// NIST's time-marked words.

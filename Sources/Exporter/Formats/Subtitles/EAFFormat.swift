@@ -1,5 +1,6 @@
 internal import MediaStorage
 internal import QuorumCore
+internal import ServiceRecords
 
 /// ELAN's annotation format 2.8, with a time-aligned tier for each speaker or label.
 struct EAFFormat: TimelineFormat {

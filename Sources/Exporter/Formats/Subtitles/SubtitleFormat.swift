@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// A format of subtitles, which has a cue for each example or, in the style `captions`, cues within limits.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Praat TextGrids in the long text format, with an interval tier for each speaker.
 struct TextGridFormat: TimelineFormat {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// A layer of a TextGrid or an ELAN document. Its intervals are in order, have a length, and do not overlap.

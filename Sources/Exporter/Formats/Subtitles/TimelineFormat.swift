@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A format with one text file per source, `SPLIT/SOURCE.EXT`, that places labels on the source's timeline.
 protocol TimelineFormat: DatasetFormat {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Conversations for supervised fine-tuning, in which the assistant gives the preferred response or the label.
 struct ChatFormat: FineTuningFormat {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Tokens with IOB2 tags, in three files per split.
 ///

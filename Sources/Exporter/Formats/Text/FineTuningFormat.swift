@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A format for fine-tuning language models with TRL or Axolotl: one JSON Lines file per split.
 protocol FineTuningFormat: DatasetFormat {

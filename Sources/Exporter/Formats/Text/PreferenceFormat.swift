@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Comparisons and corrections as `prompt`, `chosen` and `rejected`, for DPO and reward models.
 ///

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A better and a worse response to one prompt.
 struct PreferencePair {

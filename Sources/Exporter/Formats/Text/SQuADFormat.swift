@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A form's span question as extractive question answering, with the columns of `squad_v2` on the Hugging Face Hub.
 struct SQuADFormat: FineTuningFormat {

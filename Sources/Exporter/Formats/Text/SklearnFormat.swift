@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 /// One Parquet table per split with numeric targets, groups and sample weights, as scikit-learn's `fit` takes them.

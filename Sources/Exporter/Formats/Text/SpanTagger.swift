@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A token with its IOB2 tag.
 struct TaggedToken {

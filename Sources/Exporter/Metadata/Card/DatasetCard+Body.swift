@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension DatasetCard {
     /// The Markdown below the YAML header.

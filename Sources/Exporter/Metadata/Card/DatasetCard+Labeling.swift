@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension DatasetCard {
     /// The paragraphs on how the labels were decided.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// An export's `README.md`: the YAML header that Hugging Face `datasets` needs to load the folder, followed by what a
 /// reader should know before training on the data.

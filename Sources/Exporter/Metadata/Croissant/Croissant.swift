@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// An export's `croissant.json`: MLCommons Croissant 1.0 metadata (JSON-LD with the schema.org vocabulary) that lists
 /// the files with their SHA-256, the columns of each split, and the measurements.

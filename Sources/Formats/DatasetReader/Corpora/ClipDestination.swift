@@ -5,8 +5,8 @@ package import TableIO
 ///
 /// Every layout can be read without a destination.
 package protocol ClipDestination: AnyObject {
-    /// The project, or nil in a preview before there is one.
-    var project: Project? { get }
+    /// The project's form, or nil in a preview before there is a project.
+    var projectForm: Form? { get }
     /// Whether the project has a question about segments, or nil if there is no project.
     var asksForSegments: Bool? { get }
     var choices: ClipFields.Choices { get }

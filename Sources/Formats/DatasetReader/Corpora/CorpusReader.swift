@@ -9,7 +9,7 @@ package final class CorpusReader {
     private static let maxFieldBytes = 20_000
 
     let set: FileSet
-    let project: Project?
+    let projectForm: Form?
     let options: TableOptions
     let destination: (any ClipDestination)?
     let choices: ClipFields.Choices
@@ -35,13 +35,13 @@ package final class CorpusReader {
         self.options = options
         self.destination = destination
         self.extractsRecordings = extractsRecordings
-        project = destination?.project
+        projectForm = destination?.projectForm
         choices = destination?.choices ?? ClipFields.Choices()
     }
 
     /// Reads the files that list clips.
     func readManifests(among members: [String]) throws {
-        guard project?.medium != .text else { return }
+        guard projectForm?.soleMedium != .text else { return }
         try readKaldi(members)
         try readLhotse(members.filter { !usedMembers.contains($0) })
         try readLibriSpeech(members)
@@ -89,7 +89,8 @@ package final class CorpusReader {
         func peek(_ role: ClipFields.Role) -> JSONTree? { fields.names[role].flatMap { record[$0] } }
 
         let named = content == nil ? take(.audio).map { JSONTree($0)?["path"]?.text ?? $0 } : nil
-        let text = project?.medium == nil && content == nil && named == nil ? peek(.transcript)?.nonEmptyCell : nil
+        let text =
+            projectForm?.soleMedium == nil && content == nil && named == nil ? peek(.transcript)?.nonEmptyCell : nil
         guard let content = content ?? named.map(Clip.Content.named) ?? text.map(Clip.Content.text) else {
             return leaveOut(row: row, of: manifest, "it names no recording")
         }
@@ -121,7 +122,7 @@ package final class CorpusReader {
         } catch {
             return leaveOut(row: row, of: manifest, "\(error.field ?? "a field"): \(error.message)")
         }
-        if project?.form.plainKind == .transcription {
+        if projectForm?.plainKind == .transcription {
             (clip.transcript, clip.hypothesis) = (take(.transcript), take(.hypothesis))
         } else if fields.names[.label] == nil, peek(.transcript)?.nonEmptyCell.map(isLabel) == true {
             // Kaldi and text files have no other place for a label.
@@ -156,7 +157,7 @@ package final class CorpusReader {
     private func fields(of record: Record) -> ClipFields {
         let names = Set(record.keys)
         if let known = fieldsByNames[names] { return known }
-        let fields = ClipFields(Array(names), choices, kind: project?.form.plainKind) {
+        let fields = ClipFields(Array(names), choices, kind: projectForm?.plainKind) {
             record[$0]?.nonEmptyCell.map(isLabel) ?? false
         }
         // Each record may have other fields.

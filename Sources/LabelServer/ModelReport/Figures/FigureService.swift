@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Corrects what judges say about a project's tasks by its random sample.
 struct FigureService: Sendable {

@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 
 /// A form under the names that a chat model sees.
 ///

@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// Calls OpenAI's chat API with structured output, one item at a time.

@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 
 /// A form, which a chat model answers in one request.
 struct ChatForm: ChatQuestion {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A project's question as a chat model gets it: instructions, a message for each item, and the answer's form.
 protocol ChatQuestion: Sendable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The reason that a chat model writes before its answer.
 enum ChatReason {

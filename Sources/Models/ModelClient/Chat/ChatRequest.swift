@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// A request of the chat API, and what to change when a server rejects it.
 struct ChatRequest {

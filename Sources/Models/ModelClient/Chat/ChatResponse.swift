@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 
 /// A response of the chat API.
 ///

@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 
 /// The fields of a task as a chat model sees them. It gets no other columns.
 ///

@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 
 /// The question of a project of one kind.
 struct SoleChatQuestion: ChatQuestion {

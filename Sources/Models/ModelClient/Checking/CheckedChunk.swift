@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// A chunk and a transcribing model's outcome for it, after `SpeechCheck`.

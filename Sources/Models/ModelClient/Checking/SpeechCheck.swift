@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// Compares a transcript with the speech that the chunker found in its audio.

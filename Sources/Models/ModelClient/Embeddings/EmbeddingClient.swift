@@ -1,5 +1,6 @@
 import Foundation
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import Synchronization
 
 /// Gets vectors from OpenAI's `/v1/embeddings`, which Ollama, vLLM and Text Embeddings Inference also offer.

@@ -2,6 +2,7 @@ import Foundation
 import NIOHTTP1
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 
 /// A response with a status other than 2xx.
 struct ErrorResponse {

@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 extension JSONDecoder {
     /// Decodes a model's response, whose keys are in `snake_case`.

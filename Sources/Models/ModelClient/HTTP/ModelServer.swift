@@ -4,6 +4,7 @@ import NIOCore
 import NIOHTTP1
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// Sends requests to a model's server, and turns every failure into a `ModelError`.

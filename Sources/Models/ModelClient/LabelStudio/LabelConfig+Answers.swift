@@ -1,6 +1,7 @@
 import Consensus
 import DatasetReader
 import QuorumCore
+import ServiceRecords
 
 extension LabelConfig {
     /// Converts the predictions for one item. Of several, the usable one with the highest score counts.

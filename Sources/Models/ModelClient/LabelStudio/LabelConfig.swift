@@ -1,6 +1,7 @@
 internal import Consensus
 internal import DatasetReader
 import QuorumCore
+internal import ServiceRecords
 
 /// A labeling configuration: the XML that tells a Label Studio backend what to read in a task and what to answer.
 /// `ConfigTag` explains its terms.

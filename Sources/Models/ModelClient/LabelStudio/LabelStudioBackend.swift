@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// Makes Label Studio's two requests to a backend, and sets the backend up again when it may have lost its state.
 actor LabelStudioBackend {

@@ -1,5 +1,6 @@
 import LabelStudioXML
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// Gets predictions from a Label Studio ML backend, in batches of tasks.

@@ -1,6 +1,7 @@
 import Crypto
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// A backend's response to `/setup` or `/predict`.
 struct LabelStudioResponse {

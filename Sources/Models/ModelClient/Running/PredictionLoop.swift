@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Runs a model over a queue of items: in batches, within the limits of rate and spending, and with retries.
 package struct PredictionLoop: Sendable {

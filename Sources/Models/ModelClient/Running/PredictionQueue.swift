@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Where a `PredictionLoop` takes its items from, and where it records what became of them.
 ///

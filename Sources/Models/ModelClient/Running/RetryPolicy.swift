@@ -1,5 +1,6 @@
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 
 /// Decides what follows a failed request. A request that may have been billed is never repeated for a paid model.
 package struct RetryPolicy: Sendable {

@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// What the concurrent requests of a run share: the rate limit, the budget and the decision to stop.

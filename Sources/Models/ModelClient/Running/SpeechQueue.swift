@@ -1,5 +1,6 @@
 import Foundation
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import TextAlignment
 
 extension PredictionQueue {

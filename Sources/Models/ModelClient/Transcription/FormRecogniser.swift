@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import ServiceRecords
 
 /// Gives a recogniser's transcripts as answers to one question of a form.
 struct FormRecogniser: Predictor {

@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// The words of a model's transcript, as its text spells them, with their times and confidences.

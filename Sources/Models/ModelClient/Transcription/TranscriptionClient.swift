@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 import Synchronization
 import Transcripts
 

@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 
 /// How a server departs from the transcription API that Whisper servers share. Its responses reveal that.
 struct TranscriptionDialect: Equatable {

@@ -1,5 +1,6 @@
 import Foundation
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// A response of the transcription API, in the formats `json`, `verbose_json` and `diarized_json`.

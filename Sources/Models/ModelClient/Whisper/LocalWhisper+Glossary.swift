@@ -1,3 +1,5 @@
+import ModelRuntime
+
 extension LocalWhisper {
     /// This stays within the 220 tokens that a prompt can have, in most scripts.
     private static let maxGlossaryBytes = 500

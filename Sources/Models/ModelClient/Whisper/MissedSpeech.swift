@@ -1,6 +1,7 @@
 import AudioFeatures
 import Foundation
 import QuorumCore
+import ServiceRecords
 import TextAlignment
 
 /// Has a model listen once more to each stretch of speech that it left without words.

@@ -1,6 +1,7 @@
 import Foundation
-import ModelRuntime
+package import ModelRuntime
 package import QuorumCore
+package import ServiceRecords
 import Transcripts
 
 /// Finds when the words of a known transcript are spoken. The model stays loaded for as long as this value lives.

@@ -2,6 +2,7 @@ import AudioFeatures
 import Foundation
 import ModelRuntime
 import QuorumCore
+import ServiceRecords
 import Synchronization
 import TextAlignment
 import Transcripts

@@ -2,6 +2,7 @@ internal import Consensus
 internal import LabelServices
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Says which tasks a model may label within an error budget, and accepts them.
 package struct OfferService: Sendable {

@@ -1,6 +1,7 @@
 internal import Consensus
 package import LabelStore
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 /// What would become of a task of the sample if a model's prediction were accepted.
 package struct SampleOutcome: Sendable {

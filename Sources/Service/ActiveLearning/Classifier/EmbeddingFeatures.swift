@@ -5,6 +5,7 @@ internal import LabelStore
 internal import ModelRuntime
 internal import QuorumCore
 internal import SemanticSimilarity
+internal import ServiceRecords
 internal import VectorSources
 
 /// The embedding model that the built-in classifier can use.

@@ -2,6 +2,7 @@ internal import Consensus
 internal import LabelModels
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A linear classifier for each of a form's questions that has a single label.
 struct FormClassifier {

@@ -5,6 +5,7 @@ internal import LabelServices
 package import LabelStore
 internal import QuorumCore
 internal import SemanticSimilarity
+internal import ServiceRecords
 
 /// One attempt at training the built-in model. It measures the learning curve and, if anything has changed, writes the
 /// predictions of a new version.

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 /// Imports a folder, an archive or a manifest of clips, and accounts for each of its files.

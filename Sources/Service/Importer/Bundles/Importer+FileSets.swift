@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Like `preview`, `check` and `add`, for a path that may also be a folder, an archive or a manifest of clips.
 extension Importer {

@@ -2,6 +2,7 @@ internal import DatasetReader
 internal import Documents
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 internal import Transcripts
 

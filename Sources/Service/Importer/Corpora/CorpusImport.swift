@@ -1,6 +1,7 @@
 internal import DatasetReader
 package import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 internal import Transcripts
 
@@ -26,6 +27,8 @@ final class CorpusImport: ClipDestination {
         settings.neighbours = NeighbourFiles(set, for: project)
         answers = project.map { ItemFields(path: set.origin, project: $0, settings: settings) }
     }
+
+    var projectForm: Form? { project?.form }
 
     var asksForSegments: Bool? { project?.asksForSegments }
 

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Stores a corpus: first the recordings of a batch, then what is known about their tasks.
 struct CorpusImporter {

@@ -3,6 +3,7 @@ internal import DatasetReader
 internal import FileHashing
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The tasks and answers that a corpus's clips become, validated without a database.
 ///

@@ -1,5 +1,7 @@
 internal import Consensus
+internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ItemFields {
     /// A clip's transcript or label in the form in which the project stores it.

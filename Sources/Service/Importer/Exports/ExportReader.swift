@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 /// Imports another tool's export. What does not fit the project is left out and counted, so that one bad record does

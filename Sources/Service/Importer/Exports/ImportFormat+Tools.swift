@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 extension ImportFormat {

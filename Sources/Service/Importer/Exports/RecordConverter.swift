@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import Transcripts
 
 /// Converts what an export says about its records to the project's answers, predictions and gold, and accounts for it.

@@ -3,6 +3,7 @@ internal import Crypto
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 extension ItemFields {

@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import Foundation
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The files that came with a table, which its cells may name.
 struct NeighbourFiles: Sendable {

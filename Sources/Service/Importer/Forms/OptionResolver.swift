@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Rewrites the options that a table's answers name as positions, and notes the readings that may be wrong.
 struct OptionResolver {

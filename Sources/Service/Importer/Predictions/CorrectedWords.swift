@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 internal import TextAlignment
 
 /// The words of a task's corrected captions, with their times in seconds of the recording.

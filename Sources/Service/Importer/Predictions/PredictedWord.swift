@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A word of a predicted transcript, from the column `words`.
 struct PredictedWord: Sendable {

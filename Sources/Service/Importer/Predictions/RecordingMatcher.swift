@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 internal import Transcripts
 
 /// Turns what models and people say about one recording into drafts, answers and gold for its tasks.

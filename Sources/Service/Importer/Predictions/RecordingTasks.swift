@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The tasks of one recording, by time. They may overlap, and need not cover it.
 struct RecordingTasks {

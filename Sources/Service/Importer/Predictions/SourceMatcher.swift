@@ -2,6 +2,7 @@ internal import Consensus
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Assigns predictions and answers for uploaded files to the tasks that the project cut these files into.
 ///

@@ -1,5 +1,6 @@
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The tasks of one uploaded text, by their passages.
 struct TextTasks {

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Stores and cuts recordings for an import. It is a protocol because decoding and media storage lie above this module.
 package protocol RecordingStore: Sendable {

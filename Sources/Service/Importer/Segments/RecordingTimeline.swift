@@ -1,6 +1,7 @@
 internal import Consensus
 internal import DatasetReader
 internal import QuorumCore
+internal import ServiceRecords
 internal import Transcripts
 
 /// An answer to a form with segments, in the times of a whole recording. Every format of segments is read into one.

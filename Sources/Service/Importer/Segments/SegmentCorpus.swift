@@ -1,6 +1,7 @@
 internal import DatasetReader
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A corpus whose rows are segments of a form's answers, not tasks. Its recordings are cut as uploads are.
 struct SegmentCorpus: Sendable {

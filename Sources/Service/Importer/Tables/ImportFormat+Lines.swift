@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import QuorumCore
+internal import ServiceRecords
 internal import TableIO
 
 extension ImportFormat {

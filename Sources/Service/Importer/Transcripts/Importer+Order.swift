@@ -1,6 +1,7 @@
 internal import Documents
 internal import LabelStore
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Importer {
     /// Puts each file after those that it needs: recordings, the turns that cut them, timed transcripts and other

@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Creates invitations to projects.
 package struct InvitationService: Sendable {

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Creates API tokens.
 package struct TokenService: Sendable {

@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension User {
     package static let maxNameLength = 64

@@ -1,6 +1,7 @@
 import Exporter
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension ExportRequest {
     private static let maxTextLength = 1000

@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The versions and exports that contain a traced file, speaker group, annotator's votes or example.
 package struct LineageJSON: Codable, Sendable, NamedSchema {

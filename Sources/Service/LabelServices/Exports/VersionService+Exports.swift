@@ -1,5 +1,6 @@
 import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionService {
     /// Queues an export.

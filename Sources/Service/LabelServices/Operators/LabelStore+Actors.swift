@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Looks up the accounts named on the command line. A command acts on an account's behalf and needs its permissions.
 extension LabelStore {

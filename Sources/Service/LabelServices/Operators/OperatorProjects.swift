@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// Project and version administration for the command line, with the same validation as the API.
 package struct OperatorProjects: Sendable {

@@ -1,5 +1,6 @@
 package import LabelStore
 import QuorumCore
+import ServiceRecords
 
 extension ProjectDraft {
     private static let maxNameLength = 100

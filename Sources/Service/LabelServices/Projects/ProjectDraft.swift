@@ -1,4 +1,5 @@
 import QuorumCore
+import ServiceRecords
 
 /// The settings of a project, before validation. `ProjectJSON` documents the fields.
 package struct ProjectDraft: Decodable, Sendable, ConstrainedSchema {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 package struct ProjectJSON: Codable, Sendable {
     /// The minimum and maximum length of an audio chunk and the shortest pause to cut at, in seconds.

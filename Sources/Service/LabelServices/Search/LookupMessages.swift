@@ -1,6 +1,7 @@
 import Foundation
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// What the server asks of `quorum lookup`. It is passed in a file, because arguments are visible to all users of the
 /// machine.

@@ -1,6 +1,7 @@
 import Foundation
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// A `TaskFilter` as the API sends and receives it. The query parameters of a search have the same names.
 package struct TaskFilterJSON: Codable, Sendable, Equatable, NamedSchema, ConstrainedSchema {

@@ -1,5 +1,6 @@
 import LabelStore
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// Remembers the latest plan of each large project, so that trying other conditions does not compare all texts again.

@@ -1,6 +1,7 @@
 import Exporter
 package import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// The examples that were added, removed, relabeled or moved to another split between `base` and `version`.
 package struct VersionDiffJSON: Codable, Sendable, NamedSchema {

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 package struct VersionJSON: Codable, Sendable, NamedSchema {
     package static let schemaName = "Version"
@@ -42,7 +43,7 @@ package struct VersionJSON: Codable, Sendable, NamedSchema {
     let keepSplits: Bool
     /// Which tasks are in validation and test: `any` if no model has chosen or labeled tasks, `sample` for the random
     /// sample, and `chosen` if they are not representative. null if an earlier release froze it.
-    @Nullable var testOrigin: DatasetVersion.TestOrigin?
+    @Nullable var testOrigin: TestOrigin?
     /// The tasks of the random sample that were not in validation and test when it was frozen.
     let missingFromSample: [SampleGapJSON]
     /// The number of rows that were left out because they have a model's label and belong to validation or test.

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+import ServiceRecords
 
 extension VersionService {
     /// What the person who froze a version should know about what it leaves out, and about its imported splits.

@@ -1,5 +1,6 @@
 package import LabelStore
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension VersionService {
     /// The version that a preview is compared with.

@@ -2,6 +2,7 @@ import DatasetReader
 import LabelStore
 import QuorumCore
 import SemanticSimilarity
+import ServiceRecords
 import TableIO
 import TextSimilarity
 

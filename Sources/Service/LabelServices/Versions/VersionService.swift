@@ -1,7 +1,8 @@
 import Exporter
 package import LabelStore
 import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Frozen dataset versions, and the jobs that measure and export them.
 ///

@@ -1,6 +1,7 @@
 package import LabelStore
 package import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A comparison of the stored files with the database's references.
 ///

@@ -3,6 +3,7 @@ import Foundation
 package import LabelServices
 import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 // Every kind of child job, with its command line, credentials and limits. A job that decodes media, or that parses an
 // upload without storing it, gets no credentials.

@@ -7,14 +7,6 @@ import QuorumCore
 import Subprocess
 import _NIOFileSystem
 
-/// The names of environment variables that are passed to child processes.
-package enum ChildEnvironment {
-    /// The parent's process id. The child exits when that process is gone.
-    package static let parent = "QUORUM_PARENT"
-    /// The upload's file name.
-    package static let filename = "QUORUM_FILENAME"
-}
-
 /// Hands a child process its arguments in a file. They may name people, and a command line is visible to all users of
 /// the machine.
 package enum ChildArguments {

@@ -1,5 +1,6 @@
 package import LabelStore
 package import QuorumCore
+package import ServiceRecords
 
 /// A dataset from elsewhere that a user checks in the browser. `DataCheckFolders` keeps it.
 package struct DataCheck: Codable, Sendable {

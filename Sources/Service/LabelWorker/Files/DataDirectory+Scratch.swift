@@ -2,6 +2,7 @@ import DurableFiles
 import Foundation
 import LabelServices
 import QuorumCore
+import ServiceRecords
 
 extension DataDirectory {
     private static let resumablePrefix = "resumable-"

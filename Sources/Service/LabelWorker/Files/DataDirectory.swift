@@ -2,7 +2,8 @@ import Foundation
 package import LabelServices
 import LabelStore
 import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The layout of a server's data folder. No path in it is built from user input.
 package struct DataDirectory: Sendable {

@@ -1,7 +1,8 @@
 import Foundation
 import LabelServices
 package import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension MediaStore {
     /// The path of a chunk's FLAC file on this machine.

@@ -1,6 +1,7 @@
 import Foundation
 import LabelServices
 package import QuorumCore
+package import ServiceRecords
 
 /// Keeps a previewed table for a while, so that importing it needs no second upload.
 ///

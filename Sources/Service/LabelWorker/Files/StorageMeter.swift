@@ -1,6 +1,7 @@
 package import LabelStore
 package import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 import Synchronization
 
 /// Measures what projects store. The database keeps each part's size until that part changes.

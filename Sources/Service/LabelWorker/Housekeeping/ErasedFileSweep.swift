@@ -4,6 +4,7 @@ import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// Deletes the files of erased records, including any that an interrupted erasure left behind.
 package struct ErasedFileSweep: MaintenanceTask {

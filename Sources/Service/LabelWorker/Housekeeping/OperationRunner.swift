@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Finishes the operations that requests have begun, also after a restart. Projects take turns.
 struct OperationRunner: MaintenanceTask {

@@ -2,6 +2,7 @@ import Foundation
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Removes expired uploads, and partial files that no longer belong to an upload.
 struct UploadSweep: MaintenanceTask {

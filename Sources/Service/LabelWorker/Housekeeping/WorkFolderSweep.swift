@@ -1,6 +1,7 @@
 import LabelServices
 import LabelStore
 import QuorumCore
+import ServiceRecords
 
 /// Removes the temporary folders of killed processes and the tables that were previewed but not imported. Both may hold
 /// data that has since been erased.

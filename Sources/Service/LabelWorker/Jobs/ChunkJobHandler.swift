@@ -6,7 +6,8 @@ import LabelServices
 import LabelStore
 import Logging
 import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Cuts an uploaded file into chunks and creates a task for each.
 struct ChunkJobHandler: Sendable {

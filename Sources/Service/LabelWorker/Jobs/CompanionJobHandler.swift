@@ -3,6 +3,7 @@ import LabelServices
 import LabelStore
 import MediaStorage
 import QuorumCore
+import ServiceRecords
 
 /// Imports an uploaded transcript, text or archive with `quorum import`, as far as its recordings are there.
 struct CompanionJobHandler: Sendable {

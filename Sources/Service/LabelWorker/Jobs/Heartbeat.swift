@@ -3,6 +3,7 @@ import LabelStore
 import Logging
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 
 /// Tells the database that this process takes jobs, until it stops.
 struct Heartbeat: Service {

@@ -1,6 +1,7 @@
 import LabelServices
 import Logging
 import QuorumCore
+import ServiceRecords
 import Synchronization
 
 /// Reports a job's current stage and the fraction completed, from 0 to 1.

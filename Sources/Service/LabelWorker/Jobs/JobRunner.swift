@@ -5,6 +5,7 @@ import Logging
 import MediaStorage
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 import Tracing
 
 /// Claims jobs from the database and runs each in a child process, so that a crashing decoder fails only its own job.

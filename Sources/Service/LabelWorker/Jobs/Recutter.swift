@@ -4,7 +4,8 @@ import LabelServices
 import LabelStore
 package import Logging
 package import MediaStorage
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// What `quorum recut` writes and reports.
 package enum RecutOutput {

@@ -8,6 +8,7 @@ import MediaStorage
 import ModelClient
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 extension VersionJobHandler {
     /// Runs an export job and reports it to OpenLineage.

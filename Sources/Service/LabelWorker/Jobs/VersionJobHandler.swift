@@ -5,6 +5,7 @@ import LabelStore
 import MediaStorage
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Measures and exports frozen versions.
 struct VersionJobHandler: Sendable {

@@ -3,7 +3,8 @@ import Foundation
 import LabelServices
 package import LabelStore
 import ModelClient
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Encrypts the keys of models with AES-GCM, and reads them back or from the environment.
 ///

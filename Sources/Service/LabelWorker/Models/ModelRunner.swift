@@ -4,9 +4,11 @@ import LabelStore
 import Logging
 import MediaStorage
 import ModelClient
+import ModelRuntime
 import OutboundHTTP
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 import Tracing
 
 /// Claims model runs from the database and performs them. Any number of runners can share a database.

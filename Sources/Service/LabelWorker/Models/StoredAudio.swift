@@ -5,6 +5,7 @@ import MediaStorage
 import ModelClient
 import Publishing
 import QuorumCore
+import ServiceRecords
 
 /// Gives a model the audio of a project's chunks. A child process decodes them, like all media.
 struct StoredAudio: ModelAudio {

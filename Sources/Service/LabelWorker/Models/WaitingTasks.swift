@@ -2,6 +2,7 @@ import LabelServices
 import LabelStore
 import ModelClient
 import QuorumCore
+import ServiceRecords
 
 /// The tasks of one run, as the queue of a `PredictionLoop`.
 actor WaitingTasks: PredictionQueue {

@@ -1,7 +1,8 @@
 package import Exporter
 package import LabelStore
 package import ModelClient
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension WhisperAligner {
     /// Finds and stores the word times that an export lacks. After an interruption, it goes on where it ended.

@@ -8,6 +8,7 @@ import MediaStorage
 import ModelClient
 import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Cuts an uploaded file, runs `quorum predict` on its chunks, and stores the words, the cues and all warnings.
 struct CaptionJobHandler: Sendable {

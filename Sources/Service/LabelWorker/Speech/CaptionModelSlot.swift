@@ -1,6 +1,7 @@
 import DurableFiles
 import LabelServices
 import ModelClient
+import ModelRuntime
 
 /// Holds the model of a worker's latest caption job, so that the files that wait for the same model need not load it.
 ///

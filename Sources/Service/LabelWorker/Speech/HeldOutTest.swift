@@ -5,6 +5,7 @@ import MediaStorage
 import ModelClient
 import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// The test of a training. It runs `quorum predict`, as captions do, so that it measures what the project's users get.
 struct HeldOutTest: Sendable {

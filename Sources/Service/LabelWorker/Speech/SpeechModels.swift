@@ -2,9 +2,11 @@ import Foundation
 import LabelServices
 package import LabelStore
 package import MediaStorage
-package import ModelClient
+import ModelClient
+package import ModelRuntime
 import Publishing
 package import QuorumCore
+package import ServiceRecords
 
 /// The Whisper models that a project can use: those of this machine, and those that it has trained.
 package struct SpeechModels: Sendable {

@@ -1,6 +1,7 @@
 import Foundation
 package import LabelStore
-package import ModelClient
+import ModelClient
+package import ModelRuntime
 import QuorumCore
 
 /// The time and disk space that a training needs on this machine. Whisper pads every clip to 30 seconds, so both

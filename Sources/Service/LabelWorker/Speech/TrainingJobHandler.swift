@@ -6,6 +6,7 @@ import MediaStorage
 import ModelClient
 import ModelRuntime
 import QuorumCore
+import ServiceRecords
 
 /// Exports a version, trains Whisper on it, compares the model with its base and stores it.
 ///

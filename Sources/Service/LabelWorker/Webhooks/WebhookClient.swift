@@ -6,6 +6,7 @@ import NIOCore
 import NIOHTTP1
 import OutboundHTTP
 import QuorumCore
+import ServiceRecords
 
 /// Sends one signed webhook message. It connects only to a validated IP address and does not follow redirects.
 struct WebhookClient: Sendable {

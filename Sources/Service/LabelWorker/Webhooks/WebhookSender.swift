@@ -3,6 +3,7 @@ import LabelStore
 import Logging
 import QuorumCore
 import ServiceLifecycle
+import ServiceRecords
 import Tracing
 
 /// Delivers pending webhook messages. Any number of processes can run it: each message is leased in the database, and

@@ -1,6 +1,7 @@
 import Crypto
 import Foundation
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// Signs messages with HMAC-SHA256, following the Standard Webhooks specification (standardwebhooks.com).
 package enum WebhookSignature {

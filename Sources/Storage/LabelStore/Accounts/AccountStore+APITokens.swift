@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     /// Creates an API token. Only its hash is stored.

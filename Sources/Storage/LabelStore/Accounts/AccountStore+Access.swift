@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The object that a request accesses. It determines which project's roles apply.
 package enum ProtectedObject: Sendable, Hashable {

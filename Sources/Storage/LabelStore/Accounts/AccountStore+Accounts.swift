@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     package func hasUsers() async throws(StoreError) -> Bool {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     /// Returns the users whom the actor could add to a project, sorted by name.

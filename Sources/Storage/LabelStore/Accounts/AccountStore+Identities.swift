@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     /// Returns the user that an external identity is connected to, if any.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An invitation that can still be accepted.
 package struct PendingInvitation: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Somebody who has used a team link. Until they are approved they are no member, and know only the project's name.
 package struct JoinRequest: Sendable {

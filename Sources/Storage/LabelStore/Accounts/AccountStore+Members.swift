@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     /// Returns the project's members, sorted by name.

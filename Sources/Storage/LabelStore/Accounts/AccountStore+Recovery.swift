@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension AccountStore {
     /// Returns all users who are not erased, oldest first, and whether each can log in.

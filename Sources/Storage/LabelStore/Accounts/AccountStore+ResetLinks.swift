@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A single-use link with which a user chooses a new password. A user has at most one.
 package struct ResetLink: Sendable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A user's credentials other than the password, and the invitations that they issued.
 package struct UserCredentials: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 // The JSON in the columns of `caption_file`.
 

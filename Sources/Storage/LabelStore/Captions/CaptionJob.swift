@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What the uploader of a file chooses for its captions.
 package struct CaptionChoices: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Caption jobs and their cues.
 package struct CaptionStore: Store {

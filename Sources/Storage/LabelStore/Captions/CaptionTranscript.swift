@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What a model heard in a recording, before it is divided into cues. All times are seconds of the recording.
 package struct CaptionTranscript: Sendable, Hashable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ProjectReading {
     func captionFile(_ id: JobID, in project: ProjectID) throws(StoreError) -> CaptionJob {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension JobEnding {
     /// Deletes captions, cancels the jobs that have not ended, and has the database's unused space overwritten.

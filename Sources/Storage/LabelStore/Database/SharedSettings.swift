@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Settings that consecutive answers in one SQLite transaction read only once.
 ///

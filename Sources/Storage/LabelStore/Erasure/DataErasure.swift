@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The data to erase.
 package enum ErasureSubject: Sendable, Hashable {

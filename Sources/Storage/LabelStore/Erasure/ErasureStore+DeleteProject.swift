@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A deleted project that can still be restored.
 package struct DeletedProject: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of chunks that are erased per transaction.
 private let batchSize = ProjectOperation.batchSize(usually: 40)

@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// The result of erasing a user.
 package struct UserErasure: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ErasureStore {
     /// Whether a user has been erased, or a project has been purged or has lost data to an erasure.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of chunks, or of other rows, that are deleted per transaction.
 private let batchSize = 2000

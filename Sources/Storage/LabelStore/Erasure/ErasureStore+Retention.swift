@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A source whose retention period has ended.
 package struct ExpiredSource: Sendable, Hashable {

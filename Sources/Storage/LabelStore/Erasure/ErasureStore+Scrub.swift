@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The pause between two steps, in which other processes can write.
 private let stepInterval: Duration = .milliseconds(20)

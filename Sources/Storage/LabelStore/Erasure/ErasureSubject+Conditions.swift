@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Chunk {
     /// SQL condition: `chunk c` of `source s` has this speaker or group. Captions and tables of texts have their

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The queries behind a personal data export.
 enum PersonalDataQueries {

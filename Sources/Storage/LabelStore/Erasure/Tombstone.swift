@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The record of an erasure: how much was deleted, when and by whom. It does not say whose data it was.
 package struct Tombstone: Sendable, Hashable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What one transaction of an erasure deletes.
 struct ErasureBatch: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// An uploaded transcript has no tasks of its own. Its words are in the suggestions and word times of its recordings.
 ///

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Carries out the declaration in `DeclaredTable.all`.
 extension RuleApplying {

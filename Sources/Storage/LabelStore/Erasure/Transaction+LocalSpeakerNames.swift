@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ErasureStore.Transaction {
     /// An import makes a generated label such as `S1` local to each recording, as `S1@5c1f09ab73de`. These may all be

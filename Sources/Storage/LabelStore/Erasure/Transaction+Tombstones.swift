@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ErasureStore.Transaction {
     /// Adds an erasure without counts, with whose ID chunks can be marked.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A kind of stored file, and every rule that applies to it.
 ///

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A file that the media store must have.
 package struct RecordedFile: Sendable, Hashable {

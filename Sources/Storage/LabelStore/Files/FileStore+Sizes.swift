@@ -1,5 +1,6 @@
 internal import MediaStorage
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 /// How much of one kind a project stores.
 package struct StoredAmount: Sendable, Hashable {

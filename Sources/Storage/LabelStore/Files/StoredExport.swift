@@ -1,5 +1,6 @@
 internal import MediaStorage
 package import QuorumCore
+package import ServiceRecords
 
 /// The files of an export in the media store. Unlike its `FinishedExport`, they can be deleted.
 package struct StoredExport: Sendable, Hashable {

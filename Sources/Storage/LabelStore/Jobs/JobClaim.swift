@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A worker's claim on one attempt at a job. It becomes invalid when the job is cancelled or another worker takes over.
 package struct JobClaim: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The kinds of job that wait for one another. A model can run for hours, so its jobs have queues of their own.
 package enum JobQueue: CaseIterable, Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension JobStore {
     /// Claims the next due job: a queued one, or a running one whose lease has expired. Returns nil if there is none.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension JobStore {
     /// Queues a measurement or export of a version, or returns an identical job that is already queued or running.

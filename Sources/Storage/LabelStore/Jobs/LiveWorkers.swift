@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The processes that take jobs, by their heartbeats.
 package struct LiveWorkers: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Annotation: RowRecord {
     /// Columns of `annotation a`.

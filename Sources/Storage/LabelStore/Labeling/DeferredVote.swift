@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 private import Synchronization
 
 /// Takes the vote on large answers out of a write transaction, for which everybody else would wait.

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// Other people's texts, which a person may accept instead of writing their own.
 package struct OfferedDrafts: Sendable, Hashable {

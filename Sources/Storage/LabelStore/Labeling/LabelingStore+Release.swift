@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Ends the annotator's leases without skipping the tasks, so that colleagues can take them.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Options for serving tasks to an annotator.
 package struct ServeOptions: Sendable {

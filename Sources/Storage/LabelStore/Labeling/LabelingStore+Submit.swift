@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Stores an answer, decides the task and serves the next tasks in one transaction.

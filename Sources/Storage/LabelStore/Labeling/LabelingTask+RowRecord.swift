@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension LabelingTask: RowRecord {
     /// Columns of `task t`.

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// An annotator with the project settings needed to serve them. The account is locked until the transaction ends, so
 /// that concurrent requests cannot each take a lease.

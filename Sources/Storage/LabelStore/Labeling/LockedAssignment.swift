@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 enum AssignmentState: String {
     /// Holds a lease on one of the task's answer slots.

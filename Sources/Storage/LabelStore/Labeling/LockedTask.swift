@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A task's counters, locked until the transaction ends.
 struct LockedTask {

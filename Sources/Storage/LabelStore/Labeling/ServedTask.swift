@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task as it is served to an annotator.
 package struct ServedTask: Sendable, Hashable {

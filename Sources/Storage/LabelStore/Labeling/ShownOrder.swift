@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Decides which of several texts a person sees first. People favour a position, and shuffling evens that out.
 package enum ShownOrder {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A task's label as it is stored: a `ConsensusLabel` without the list of answers that support it.
 struct StoredLabel: Sendable {

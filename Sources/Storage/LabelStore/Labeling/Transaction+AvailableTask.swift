@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of started tasks fetched per query.
 private let pageSize = 16

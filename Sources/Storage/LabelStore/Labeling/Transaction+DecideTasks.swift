@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of tasks decided per batch.
 private let batchSize = 512

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension LabelingStore.Transaction {
     /// Extends the annotator's leases, assigns new tasks up to the number that they may hold, and returns all of them.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension LabelingStore.Transaction {
     /// Records whether the annotator saw a comparison with `b` first. Other kinds of task have no sides.

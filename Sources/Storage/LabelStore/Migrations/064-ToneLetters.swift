@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Schema {
     /// Recomputes the keys of texts that new answers will be compared with, because keys now keep tone letters and more

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Schema {
     /// Gives each round of questions its own assignment, answer and readers. `questions` is a `QuestionSet`.

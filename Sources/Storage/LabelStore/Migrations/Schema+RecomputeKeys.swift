@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Schema {
     /// Recomputes keys in transcription projects.

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The model that writes a project's predictions.
 package struct ConnectedModel: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 package typealias ModelRunID = Identifier<ModelRun>
 

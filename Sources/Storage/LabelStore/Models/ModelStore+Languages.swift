@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A recording in which a model heard another language than the stated one.
 package struct LanguageMismatch: Sendable {

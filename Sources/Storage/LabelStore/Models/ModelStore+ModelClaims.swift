@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A worker's claim on one attempt at a run. It ends when the run is cancelled, the model's settings change, the project
 /// is archived or deleted, or another worker takes over.

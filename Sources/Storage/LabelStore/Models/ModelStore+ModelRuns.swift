@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What all of a project's runs have used.
 package struct ModelSpending: Sendable, Hashable {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// A task that a model has not answered yet.
 package struct UnpredictedTask: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ModelStore {
     package func model(of project: ProjectID) async throws(StoreError) -> ConnectedModel? {

@@ -1,5 +1,6 @@
 private import Glibc
 package import QuorumCore
+package import ServiceRecords
 
 /// The unfinished operations of each project, which take effect in the order in which they were acknowledged.
 ///

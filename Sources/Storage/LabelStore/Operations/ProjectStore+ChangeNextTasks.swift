@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 private let batchSize = ProjectOperation.batchSize(usually: 256)
 

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The settings of a project to create.
 package struct NewProject: Sendable {

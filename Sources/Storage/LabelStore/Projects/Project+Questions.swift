@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension Project {
     /// The question that a request names. A project that asks only one needs no name.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ProjectStore {
     /// Returns when a project was archived, or nil if it is active.

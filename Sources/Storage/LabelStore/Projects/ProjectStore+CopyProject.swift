@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of tasks that are copied per transaction.
 private let batchSize = ProjectOperation.batchSize(usually: 1000)

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ProjectStore {
     /// Changes a project's settings and applies them to its undecided tasks.

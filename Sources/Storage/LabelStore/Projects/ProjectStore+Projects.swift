@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ProjectStore {
     /// - Parameter goldSecret: Seeds the choice of gold tasks. It must never be disclosed.

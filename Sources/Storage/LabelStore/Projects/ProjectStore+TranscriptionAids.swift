@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ProjectStore {
     package func transcriptionAids(of project: ProjectID) async throws(StoreError) -> TranscriptionAids {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ProjectStore {
     package func wording(of project: ProjectID) async throws(StoreError) -> QuestionWording {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 // When a project of one kind becomes a form, its answers change from `yes` to `{"label":"yes"}`. An operation converts
 // them task by task. Labeling does not wait for it, but first converts the tasks that it touches.

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Adding questions to a project that has answers.
 extension ProjectStore.Transaction {

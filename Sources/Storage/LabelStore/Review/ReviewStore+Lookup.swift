@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A version that contains a task, and the split that it is in.
 package struct VersionPlacement: Sendable, Hashable {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     package func task(_ id: TaskID, for viewer: Viewer?) async throws(StoreError) -> TaskDetail {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Returns those of the adjudications that `undoAdjudication` would accept now.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What a list shows of a task. It holds nobody's answer, so showing it is not recorded.
 package struct TaskContent: Sendable {

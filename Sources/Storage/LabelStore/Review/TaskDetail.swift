@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task with its content, answers and label.
 package struct TaskDetail: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// People know a task by its number, which starts at 1 in each project and rises with the task's ID. A number is
 /// given only once.

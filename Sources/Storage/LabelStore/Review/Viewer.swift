@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 internal import Synchronization
 
 /// A user who is being shown answers or labels. To keep votes blind, they can no longer answer those questions

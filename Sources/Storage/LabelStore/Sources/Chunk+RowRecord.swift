@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension Chunk: RowRecord {
     /// Columns of `chunk c`.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A stored file that has no source record yet.
 package struct NewSource: Sendable {

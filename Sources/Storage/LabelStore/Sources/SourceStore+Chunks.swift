@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// A chunk that is not stored yet. Its speaker and metadata are taken from `details`.
 package struct NewChunk: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension SourceStore {
     /// Makes a restored database skip the task numbers that the original has given since the backup. Projects are matched

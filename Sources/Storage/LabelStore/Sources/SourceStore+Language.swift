@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of sources that are changed per transaction.
 private let batchSize = 512

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     /// Returns a page of the imported columns of a source's items, each row as a JSON object.

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A page of the sources that match a search, and totals over all of the project's sources.
 package struct SourcePage: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     /// Returns whether a project's sources are recordings, texts or both.

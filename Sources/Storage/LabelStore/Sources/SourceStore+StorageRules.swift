@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     package func storageRules(of project: ProjectID) async throws(StoreError) -> StorageRules {

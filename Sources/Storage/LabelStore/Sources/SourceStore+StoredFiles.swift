@@ -1,5 +1,6 @@
 internal import MediaStorage
 package import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     /// Records the hashes of chunks that were stored without one.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Timings describe a chunk's audio and not its label, so a version does not freeze them.
 extension SourceStore {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The parameters of a new resumable upload.
 package struct NewUpload: Sendable {

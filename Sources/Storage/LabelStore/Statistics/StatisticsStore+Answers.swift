@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An answer with the outcome of its task, for measuring annotator quality.
 package struct EvaluatedAnswer: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What people and models have said about a task, without the answers that a model prefilled.
 package struct BlindAnswers: Sendable {

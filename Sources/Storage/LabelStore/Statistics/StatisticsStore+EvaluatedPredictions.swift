@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A model's latest prediction for a task, with the human label to compare it to.
 package struct EvaluatedPrediction: Sendable, Hashable {

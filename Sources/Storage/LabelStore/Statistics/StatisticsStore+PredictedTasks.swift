@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task with its predictions and what people made of it, for measuring what models save.
 package struct PredictedTask: Sendable {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The numbers of sources, tasks and answers in a project.
 package struct ProjectCounts: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A bounded sample of a project's answers: each person's latest, and all votes on the tasks that were answered last.
 package struct RecentWork: Sendable {

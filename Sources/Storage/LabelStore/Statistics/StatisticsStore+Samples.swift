@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension StatisticsStore {
     /// Whether a project has more than `limit` tasks or more than `limit` answers. Does not count the tasks beyond.

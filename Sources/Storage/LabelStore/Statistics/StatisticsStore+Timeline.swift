@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The quarter of an hour for which answers and labels are tallied.
 let millisecondsPerPeriod: Int64 = 900_000

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// How much a project contains. Unlike `ProjectProgress`, this needs no pass over the answers.
 package struct ProjectTotals: Sendable, Hashable {

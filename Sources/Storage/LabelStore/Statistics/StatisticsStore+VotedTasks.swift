@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task with all that is needed to replay its vote.
 package struct VotedTask: Sendable {

@@ -1,5 +1,6 @@
 internal import MediaStorage
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 /// A file of a trained model, as it was stored.
 package struct ModelFile: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A job that fine-tunes Whisper on a version, and the model that it has made.
 package struct Training: Sendable {

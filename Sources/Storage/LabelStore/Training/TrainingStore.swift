@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Training jobs and their models.
 package struct TrainingStore: Store {

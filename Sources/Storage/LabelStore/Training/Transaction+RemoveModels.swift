@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ModelDisconnecting where Self: RuleApplying {
     /// Schedules the deletion of a training's files, and stops its model from writing suggestions.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Which new groups may enter validation and test, in a project where a model chooses or labels tasks.
 ///
@@ -96,7 +97,7 @@ struct EvaluationGroups {
     func heldOutSample(in plan: SplitPlan) -> Int { sampled.count { plan.split(of: $0) != .train } }
 
     /// - Parameter total: The number of examples in validation and test.
-    func origin(of total: Int, in plan: SplitPlan) -> DatasetVersion.TestOrigin {
+    func origin(of total: Int, in plan: SplitPlan) -> TestOrigin {
         let random = heldOutSample(in: plan)
         guard total > 0 else { return .any }
         guard let sample else { return usesModel ? .chosen : .any }
@@ -120,4 +121,4 @@ extension VersionStore.Transaction {
     }
 }
 
-extension DatasetVersion.TestOrigin: ColumnValue {}
+extension TestOrigin: ColumnValue {}

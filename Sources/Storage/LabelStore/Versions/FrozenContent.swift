@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The content of a new version, read from one database snapshot.
 struct FrozenContent {
@@ -9,7 +10,7 @@ struct FrozenContent {
         let digest: String
         let parent: VersionID?
         let examples: Int
-        let testOrigin: DatasetVersion.TestOrigin
+        let testOrigin: TestOrigin
         let caveats: VersionCaveats
         let judge: VersionJudge?
         /// The ID of the project's latest erasure in the snapshot.
@@ -145,10 +146,10 @@ extension VersionStore.Transaction {
     /// Changes a digest if the version that has it says other things about the same rows. Freezing would otherwise
     /// return that version, with a promise that no longer holds.
     fileprivate func distinguish(
-        _ digest: inout NetstringDigest, claiming origin: DatasetVersion.TestOrigin, _ caveats: VersionCaveats,
+        _ digest: inout NetstringDigest, claiming origin: TestOrigin, _ caveats: VersionCaveats,
         in project: ProjectID
     ) throws(StoreError) {
-        func claims(_ origin: DatasetVersion.TestOrigin?, _ caveats: VersionCaveats) -> [String] {
+        func claims(_ origin: TestOrigin?, _ caveats: VersionCaveats) -> [String] {
             [String(origin == .sample), String(caveats.omittedModelLabels)] + caveats.lostBounds.map(\.description)
         }
         guard let existing = try version(of: project, digest: digest.hexadecimal),

@@ -1,5 +1,6 @@
 internal import Consensus
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 /// The tasks that go into a version, ordered by source and then by position in the source.
 ///

@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// The texts of a version that is about to be frozen, for trying out ties.
 package struct SplitPreview: Sendable {

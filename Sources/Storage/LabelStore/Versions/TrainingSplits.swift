@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// How the snapshot of a training is split.
 ///

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What a freeze had to leave out or could not promise. Versions of earlier releases have none.
 package struct VersionCaveats: Sendable {

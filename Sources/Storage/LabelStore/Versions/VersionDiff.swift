@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The differences between two versions of a project. An example can be both relabeled and moved.
 package struct VersionDiff: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// One row of a frozen version.
 package struct VersionExample: Sendable, Hashable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A project's versions with their parents and tags.
 package struct VersionHistory: Sendable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The labels that a version has from one acceptance.
 package struct AcceptedLabels: Sendable {

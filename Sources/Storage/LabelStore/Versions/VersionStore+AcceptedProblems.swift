@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Returns the decisions that are in force, oldest first.

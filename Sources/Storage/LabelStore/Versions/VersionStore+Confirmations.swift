@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// When a reviewer last gave each task the label that it already had, before a version was frozen.

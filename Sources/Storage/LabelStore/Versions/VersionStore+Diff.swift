@@ -1,5 +1,6 @@
 internal import Consensus
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Compares two versions of a project with a merge join on their tasks, one page per transaction.

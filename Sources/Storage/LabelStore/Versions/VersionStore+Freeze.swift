@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The maximum number of attempts to freeze a version when concurrent changes force a restart.
 private let maxAttempts = 10

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Returns the adjudications behind a version's labels for the given tasks.

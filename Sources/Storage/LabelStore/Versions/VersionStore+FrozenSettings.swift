@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Returns a version's project with the name, guidelines, labels and settings that it had when the version was

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension VersionStore.Transaction {
     /// Fetches sources with the language that they had when the version was frozen.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The numbers of tasks that were imported with a split.
 package struct ImportedSplitCounts: Sendable {

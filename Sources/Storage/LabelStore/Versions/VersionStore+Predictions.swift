@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A version does not freeze predictions, so these are the ones that its tasks have now.
 extension VersionStore {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What freezing would give now.
 package struct VersionPreview: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A decision that some tasks share a split in every later version.
 package struct SplitTie: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Gives a version another name, which is unique in its project. Idempotent.

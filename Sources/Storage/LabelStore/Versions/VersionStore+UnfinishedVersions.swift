@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// The number of rows deleted per transaction.
 private let batchSize = 5000

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// A version has only settled tasks, on which people agreed more than on the others. It therefore keeps the votes on
 /// those too, for measuring agreement. They are copies, so that the answers can still be returned to their authors.

@@ -1,6 +1,7 @@
 internal import Consensus
 internal import CoreAlgorithms
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Returns the project's versions, oldest first, with the snapshots of trainings.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension WebhookEnqueuing {
     /// Adds an event to the outbox of each subscribed webhook, in the transaction that causes it. If a webhook is being

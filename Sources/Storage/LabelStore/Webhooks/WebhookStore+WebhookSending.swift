@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A claimed delivery with everything needed to send it.
 package struct WebhookMessage: Sendable, Hashable {

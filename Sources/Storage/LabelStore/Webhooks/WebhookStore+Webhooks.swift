@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension WebhookStore {
     /// - Parameter secret: The signing key. It is stored unhashed because it is needed to sign deliveries.

@@ -14,7 +14,7 @@ extension CorpusReader {
     ///
     /// - Parameter prefix: The export's folder within the set.
     func read(_ export: ExportFolder, at prefix: String) throws {
-        guard project?.medium != .text, export.kind.medium != .text else { return }
+        guard projectForm?.soleMedium != .text, export.kind.medium != .text else { return }
         guard export.kind != .segments || !Self.timedFormats.contains(export.format) else {
             throw CorpusError(
                 "not_supported", set.origin,

@@ -11,9 +11,9 @@ extension CorpusReader {
     private static let maxTranscriptBytes = 1000
 
     func readFolders() throws {
-        if project?.medium != .text { try readSamples(among: set.members) }
+        if projectForm?.soleMedium != .text { try readSamples(among: set.members) }
         if layout == nil { try readLists() }
-        let takesClasses = project.map { $0.form.plainQuestion != nil && $0.form.plainKind.medium == nil } ?? true
+        let takesClasses = projectForm.map { $0.plainQuestion != nil && $0.plainKind.medium == nil } ?? true
         if layout == nil, takesClasses { try readClassFolders() }
     }
 
@@ -66,7 +66,7 @@ extension CorpusReader {
     /// The texts that have a tree of their own, by the stems of their recordings. VCTK has `txt/p225/p225_001.txt` for
     /// `wav48/p225/p225_001_mic1.flac`: the paths differ in one folder, and perhaps in the microphone.
     private func parallelTexts(among members: [String]) -> [String: String] {
-        guard project?.form.plainKind ?? .transcription == .transcription else { return [:] }
+        guard projectForm?.plainKind ?? .transcription == .transcription else { return [:] }
         func patterns(_ stem: String) -> [[String]] {
             let parts = MemberPath.components(of: stem)
             return parts.indices.dropLast().suffix(4).map { index in parts.indices.map { $0 == index ? "" : parts[$0] }
@@ -125,14 +125,15 @@ extension CorpusReader {
     }
 
     private func readClassFolders() throws {
-        let recordings = project?.medium == .text ? [] : set.members.filter(Recording.isRecording)
-        guard project?.medium != .audio || !recordings.isEmpty else { return }
+        let recordings = projectForm?.soleMedium == .text ? [] : set.members.filter(Recording.isRecording)
+        guard projectForm?.soleMedium != .audio || !recordings.isEmpty else { return }
         // Other recordings and documents are long, and are cut. Only the project can tell which these are.
-        let texts = project == nil ? ClassFolders.texts(among: set.members) : set.members.filter(ClassFolders.mayBeText)
+        let texts =
+            projectForm == nil ? ClassFolders.texts(among: set.members) : set.members.filter(ClassFolders.mayBeText)
         let examples = recordings.isEmpty ? texts : recordings
         let labels = Set(examples.compactMap(ClassFolders.label))
-        guard project == nil ? labels.count > 1 : labels.contains(where: isLabel) else { return }
-        let fitting = labels.filter { project == nil || isLabel($0) }
+        guard projectForm == nil ? labels.count > 1 : labels.contains(where: isLabel) else { return }
+        let fitting = labels.filter { projectForm == nil || isLabel($0) }
         var unlabeled: [String] = []
         for (index, member) in examples.enumerated() {
             guard let label = ClassFolders.label(member), fitting.contains(label) else {

@@ -25,7 +25,7 @@ extension CorpusReader {
 
     /// Reads the files that can be told from others only because their lines name the set's recordings.
     func readLists() throws {
-        guard !set.recordingStems.isEmpty, project?.form.plainKind ?? .transcription == .transcription else { return }
+        guard !set.recordingStems.isEmpty, projectForm?.plainKind ?? .transcription == .transcription else { return }
         let names = Set(set.recordingStems.map(MemberPath.name))
         func isClip(_ cell: String) -> Bool {
             let path = ClipList.recording(namedBy: cell)

@@ -110,7 +110,7 @@ extension CorpusReader {
             return table[chosen + ".bytes"]?.name ?? ColumnLookup.find(chosen, in: table)
         }
         guard !choices.ignored.contains(.audio) else { return nil }
-        if let main = project?.form.named.fields.first?.name, let column = table[main + ".bytes"] ?? table[main] {
+        if let main = projectForm?.named.fields.first?.name, let column = table[main + ".bytes"] ?? table[main] {
             return column.name
         }
         if let events = EventColumns(table, in: set, for: destination) { return events.recording }

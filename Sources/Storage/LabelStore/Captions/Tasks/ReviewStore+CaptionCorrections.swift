@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The tasks of a captioned recording, and what people have made of their drafts.
 package struct CaptionCorrections: Sendable {

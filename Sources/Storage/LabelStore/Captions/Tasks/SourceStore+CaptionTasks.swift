@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The source that a captioned file has become, and how far its tasks are.
 package struct CaptionTasks: Sendable {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The captions that a source's tasks start from. If a file was captioned twice, they are those that were chosen last.
 struct LinkedCaptions {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension LabelingStore.Transaction {
     /// Returns the open tasks of a captioned file, in the order to correct them.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A value that is stored in a single column.
 protocol ColumnValue: RowDecodable {

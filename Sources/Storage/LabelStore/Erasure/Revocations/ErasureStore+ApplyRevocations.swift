@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// A summary of the revocations that were replayed on a restored database.
 package struct AppliedRevocations: Sendable, Hashable, CustomStringConvertible {

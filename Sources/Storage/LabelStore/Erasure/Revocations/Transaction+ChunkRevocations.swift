@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ErasureStore.Transaction {
     /// Returns a revocation for each source that has chunks marked by an erasure.

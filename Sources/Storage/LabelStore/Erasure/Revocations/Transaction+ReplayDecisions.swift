@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ErasureStore.Transaction {
     /// Repeats a step on a database that was restored from a backup.

@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 package typealias AllocationID = Identifier<Allocation>
 

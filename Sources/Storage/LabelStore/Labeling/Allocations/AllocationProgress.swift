@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// An allocation with what has become of its tasks, and what each of its people has done.
 package struct AllocationProgress: Sendable {

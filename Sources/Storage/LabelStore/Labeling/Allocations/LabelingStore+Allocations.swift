@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Reserves the open tasks that match `terms` and that no running allocation holds. A permanent allocation takes all

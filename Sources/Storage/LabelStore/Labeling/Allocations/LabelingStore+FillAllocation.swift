@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of tasks that are looked at per transaction.
 private let batchSize = 1000

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A member who may answer tasks, with the skills that allocations can ask for.
 package struct SkilledMember: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The tasks of the pool or of one allocation, as far as one annotator may take from them.
 struct TaskQueue {

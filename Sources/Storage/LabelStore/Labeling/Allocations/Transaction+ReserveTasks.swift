@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension TaskReserving {
     /// Returns the allocations that are neither ended nor overdue: permanent ones first, then the oldest first.

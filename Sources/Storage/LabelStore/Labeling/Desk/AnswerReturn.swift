@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An expert's remark on an answer, for the answer's author.
 package struct AnswerReturn: Sendable, Hashable {

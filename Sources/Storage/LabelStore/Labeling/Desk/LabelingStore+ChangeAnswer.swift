@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Takes back the annotator's answer, so that they can answer the task again. Does nothing if there is no answer.

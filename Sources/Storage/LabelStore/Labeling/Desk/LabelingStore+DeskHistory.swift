@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What an annotator has done lately. It contains nothing about other people's answers.
 package struct DeskHistory: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What one person can do in a project now. Counts stop at `maxCount`.
 package struct PendingWork: Sendable, Hashable {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// How long an author can change any answer.
 private let undoPeriod = Duration.seconds(10 * 60)

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 // A second look: an expert sends a task back that nobody else can answer, as when they work alone, and is served it
 // themselves. They know its label, and their first answer may be part of a version, so the new answer is no vote. It is

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+internal import ServiceRecords
 
 /// The number of late answers that are kept per annotator and task.
 private let maxLateAnswers = 10

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Flags a task. Flagging it again for the same reason reopens the first flag, so clients can safely retry.

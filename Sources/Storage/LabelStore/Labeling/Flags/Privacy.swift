@@ -1,4 +1,5 @@
 package import QuorumCore
+import ServiceRecords
 
 /// The one rule for which tasks are private. Its SQL conditions are about `task t`.
 ///

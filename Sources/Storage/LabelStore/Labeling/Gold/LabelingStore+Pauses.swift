@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension LabelingStore {
     /// Stops serving tasks to an annotator. Their answers to undecided tasks are set aside (excluded from the vote),

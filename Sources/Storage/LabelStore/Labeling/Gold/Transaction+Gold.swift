@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The feedback that an annotator sees after answering a gold task.
 package struct GoldFeedback: Sendable, Hashable {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension LabelingStore.Transaction {
     /// Picks an annotator's next task: a gold task at the project's gold rate, otherwise a regular one.

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A view of a row of `annotation`. Votes, the API and exports have one answer per person, which joins their rounds.
 protocol JoinableAnswer {

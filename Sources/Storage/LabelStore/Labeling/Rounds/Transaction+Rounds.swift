@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 // A round is the questions that one person is asked about a task at one time. Each has its own assignment and its own
 // answer, and the answers of one person never cover the same question. Only a form that has grown has several.

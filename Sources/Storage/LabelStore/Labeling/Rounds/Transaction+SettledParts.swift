@@ -1,5 +1,6 @@
 package import Consensus
 package import QuorumCore
+import ServiceRecords
 
 // A task that is opened again for an added question keeps its label in `settled_part`. Like any label, it outlasts pauses
 // and changes of the quorum, and ends when something that it rests on is taken back.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The suggestion for a task that was leased before a model had answered it.
 package struct LateSuggestion: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Why a task is served without a suggestion, although other tasks of its project have one.
 package enum MissingSuggestion: String, Sendable, Codable, CaseIterable {

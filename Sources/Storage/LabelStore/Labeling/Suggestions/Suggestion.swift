@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The prediction that an annotator's answer is prefilled with.
 package struct Suggestion: Sendable, Hashable {

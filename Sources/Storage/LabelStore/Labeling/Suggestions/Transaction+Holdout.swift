@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Whether an assignment shows its task's prediction or withholds it.
 struct HoldoutDraw {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A worker's claim on one attempt at training. The attempt's number is also that of the version which it may write.
 package struct TrainingClaim: Sendable {

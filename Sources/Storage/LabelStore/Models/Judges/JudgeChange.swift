@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ProjectReading {
     /// Returns when a judge was last changed, or nil if Quorum knows of no change. A change can be made to fit the labels

@@ -1,5 +1,6 @@
 internal import Consensus
-package import QuorumCore
+internal import QuorumCore
+package import ServiceRecords
 
 extension JudgeEvidence {
     /// SQL condition: nobody has answered or decided `task t`, and a judge's verdict may stand in for its label.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The members of a project's sample that count for one judge.
 struct JudgeSample {

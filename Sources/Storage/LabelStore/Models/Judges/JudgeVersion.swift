@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// One set of instructions of a judge. Each version stores its predictions under a name of its own.
 package struct JudgeVersion: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The version of a judge that a set of instructions belongs to.
 package enum JudgeName: Sendable, Hashable {

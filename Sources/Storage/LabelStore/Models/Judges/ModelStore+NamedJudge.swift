@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension ModelStore {
     /// Returns the name of a judge's predictions, after checking that the project knows it.

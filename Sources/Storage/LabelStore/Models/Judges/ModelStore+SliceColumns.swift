@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension ModelStore {
     private static let maxSlices = 30

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Counts the tasks outside a project's sample by their verdicts and labels, without loading single tasks.
 struct UndrawnTasks {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// What an offer's bound rests on.
 package struct BoundSupport: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of tasks that are read at a time.
 private let pageSize = 2000

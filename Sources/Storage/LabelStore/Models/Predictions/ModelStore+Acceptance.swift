@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of tasks per transaction.
 private let pageSize = ProjectOperation.batchSize(usually: 400)

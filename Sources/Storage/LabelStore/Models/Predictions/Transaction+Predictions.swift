@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension PredictionWriting {
     /// Adds predictions, skipping any that equal the model's latest one, and reorders unstarted tasks accordingly.

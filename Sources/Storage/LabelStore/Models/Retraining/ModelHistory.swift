@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A model's first prediction in a project, whether it was imported or came from a run.
 package struct ModelDebut: Sendable, Hashable {

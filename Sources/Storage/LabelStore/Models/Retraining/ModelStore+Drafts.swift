@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ModelStore {
     /// Returns the key of the prediction that each of a version's labels is compared with: the task's latest one when

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// How far a project is from its next `training.ready` event.
 package struct Retraining: Sendable, Hashable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The drawn tasks that one erasure or one task action took out of a project, together with tasks that were not drawn.
 ///

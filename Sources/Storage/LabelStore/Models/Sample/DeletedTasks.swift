@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What a sample remembers of the tasks that were erased or cut again since it was drawn.
 package struct DeletedTasks: Sendable, Hashable {

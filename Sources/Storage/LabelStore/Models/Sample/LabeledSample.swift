@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A project's sample with its labels, from one snapshot.
 package struct LabeledSample: Sendable {

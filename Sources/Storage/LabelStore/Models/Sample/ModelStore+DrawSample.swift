@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What a manager asks of the sample. Whatever is nil stays as it is, or is as proposed.
 package struct SampleRequest: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A random share of a project's tasks that people label and no model touches. It measures models, and fills validation
 /// and test.

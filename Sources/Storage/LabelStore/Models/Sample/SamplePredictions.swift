@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What one model has predicted for a sample.
 package struct SamplePredictions: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of tasks that an operation places per transaction. Each may change another page of an index.
 /// How tasks get their standing in the sample. It is the subject of a `sampling` operation.

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A column that stores answers to tasks, and so must follow when labels are renamed.
 struct AnswerColumn: Hashable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A valid change to the labels of one question, and what it leads to. Those of a form have their qualified names.
 struct PlannedLabelChange {

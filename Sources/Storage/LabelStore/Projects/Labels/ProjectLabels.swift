@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// All label names that a project knows: those that can be chosen, and those that once could.
 ///

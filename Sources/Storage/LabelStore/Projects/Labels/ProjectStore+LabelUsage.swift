@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// A project's labels, and how often each is used.
 package struct LabelUsage: Sendable, Hashable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Consecutive tasks of a project, in the order of their chunks.
 struct TaskRange {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// How a task stands once labels are merged.
 struct MergeOutcome {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An expert's request to resolve a contested task.
 package struct AdjudicationInput: Sendable {

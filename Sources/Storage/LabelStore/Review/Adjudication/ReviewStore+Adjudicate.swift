@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+internal import ServiceRecords
 
 extension ReviewStore {
     /// Records an expert's decision on a contested task. It takes effect once the required number of experts agree.

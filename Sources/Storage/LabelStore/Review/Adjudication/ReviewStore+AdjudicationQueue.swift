@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Returns a page of the contested tasks that this expert has not decided, in ID order.

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+internal import ServiceRecords
 
 /// An expert's request to replace a settled label.
 package struct Correction: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Who or what gave a task its label.
 package enum LabelOrigin: String, Sendable, Codable, CaseIterable {

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Undoes an adjudication and decides the task again without it.

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// How far a request for more votes raises a task's quorum.
 struct ExtraVotes {

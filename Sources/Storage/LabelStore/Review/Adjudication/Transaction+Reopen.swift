@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 // A label outlasts changes of the rules and of the quorum. Reopening its task withdraws the label as a request for more
 // votes does, but asks for none, so the answers that the task has decide it again.

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 // A discard or a request for more votes takes the place of a task's label and decisions. Undoing it puts them back.
 extension ReviewStore.Transaction {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An expert's request to change a task group.
 package struct GroupAction: Sendable {

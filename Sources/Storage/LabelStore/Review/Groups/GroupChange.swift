@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The changes that an action makes to groups, stored so that it can be undone.
 struct GroupChange {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The maximum number of tasks in a group.
 package let maxGroupSize = 1000

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A group with its first task as an example.
 package struct GroupSummary: Sendable, Hashable {

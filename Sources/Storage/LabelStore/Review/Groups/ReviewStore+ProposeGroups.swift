@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// An unlabeled task and the text by which it is compared with others.
 package struct GroupCandidate: Sendable, Hashable {

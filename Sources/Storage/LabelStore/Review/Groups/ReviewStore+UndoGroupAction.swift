@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Undoes a group action, restoring its groups and the tasks that it labeled. A label remains if enough other

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ReviewStore.Transaction {
     /// Labels the undecided tasks of a confirmed group, recording one adjudication per task.

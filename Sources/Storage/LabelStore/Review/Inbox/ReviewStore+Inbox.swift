@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Returns a page of what waits for a reviewer.

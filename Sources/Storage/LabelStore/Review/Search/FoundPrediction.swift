@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A model's latest prediction for a found task.
 package struct FoundPrediction: Sendable {

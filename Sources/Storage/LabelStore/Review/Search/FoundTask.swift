@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task as a search lists it.
 package struct FoundTask: Sendable {

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 extension ReviewStore {
     /// Makes sure that a filter can test every task that it is about, before something acts on all of its matches.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A page of search results.
 package struct TaskPage: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Selects tasks of a project, for a search, a download or a version. A task must meet every condition that is set.
 ///

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Conditions on the label of a task, or on one question of it.
 extension TaskQuery {

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of tasks whose answers are read at a time.
 private let batchSize = 500

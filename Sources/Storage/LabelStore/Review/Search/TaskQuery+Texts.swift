@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The texts of a task that a search or a lookup reads: all that it shows, and those that it was labeled with.
 extension TaskQuery {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Builds a statement over the tasks of a project that match a filter.
 ///

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A reviewer holds the check on display and the next one.
 private let leaseCount = 2

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The range of task IDs that one transaction draws from.
 private let windowSize: Int64 = 20_000

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 private let recentErrorCount = 10
 

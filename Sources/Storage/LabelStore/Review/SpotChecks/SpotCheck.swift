@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A reviewer's finding about one label of the random sample.
 package struct SpotCheck: Sendable {

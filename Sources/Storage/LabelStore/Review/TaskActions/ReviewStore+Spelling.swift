@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// What replacing a spelling in all of a project's transcripts would do.
 package struct SpellingPreview: Sendable {

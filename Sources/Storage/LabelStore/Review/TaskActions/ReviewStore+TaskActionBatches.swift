@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The number of tasks that change per transaction. Everybody's answers wait for one such transaction at most.
 private let batchSize = ProjectOperation.batchSize(usually: 100)

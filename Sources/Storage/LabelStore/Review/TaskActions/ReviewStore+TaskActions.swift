@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The number of tasks that are listed per transaction.
 private let selectionSize = 2000

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// What an action did to a task, or why it did nothing.
 private typealias Change = Result<(outcome: TaskAction.Outcome, adjudication: AdjudicationID?), TaskAction.Reason>

@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 // Replacing a spelling is no verdict on a task. Like renaming a label, it rewrites the label together with the answers and
 // decisions behind it, so the label keeps its method, support and time. `former_spelling` keeps the earlier transcripts,

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ReviewStore.Transaction {
     /// Takes back what an action did to some of its tasks, and decides them. Later work on a task is never lost: such

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// An uploaded file that is imported instead of cut: a recording's transcript or text, or an archive.
 package struct Companion: Sendable {

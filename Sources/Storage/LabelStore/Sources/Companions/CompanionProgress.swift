@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// What a companion file needs before it can be imported.
 package enum CompanionNeed: String, Sendable, Codable, CaseIterable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     /// Returns those of the sources that are companions.

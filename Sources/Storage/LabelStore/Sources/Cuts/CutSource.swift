@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A source with the tasks that it is cut into.
 package struct CutSource: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A task's chunk and the chunks next to it in its source.
 package struct ChunkContext: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The cut between two adjacent audio chunks.
 package struct Cut: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What an import has made of one file: a new source, or other chunks for an existing one.
 package struct SourceChange: Sendable {

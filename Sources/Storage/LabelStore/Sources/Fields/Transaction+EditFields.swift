@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension ProjectStore.Transaction {
     /// Refuses a form that the project's tasks cannot fill.

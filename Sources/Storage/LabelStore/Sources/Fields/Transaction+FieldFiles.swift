@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension SourceStore.Transaction {
     /// Lists the files in the fields of some chunks of a source.

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A column of an imported table, recorded so that the table can be downloaded as it came.
 package struct HeaderColumn: Sendable, Hashable {

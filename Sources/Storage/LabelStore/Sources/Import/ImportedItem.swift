@@ -1,6 +1,7 @@
 package import Consensus
 internal import Crypto
 package import QuorumCore
+package import ServiceRecords
 
 /// One imported row: an item's content, predictions, answers and gold answer, in any combination.
 package struct ImportedItem: Sendable {

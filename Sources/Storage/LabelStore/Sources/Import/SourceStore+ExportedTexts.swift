@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A text's place in its source, as the ID of an exported example gives it.
 package struct TextOrigin: Sendable, Hashable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// An audio task, and what a recogniser or a transcript file says is spoken in it.
 package struct HeardTask: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension SourceStore {
     /// Validates imported rows against the database without changing it.

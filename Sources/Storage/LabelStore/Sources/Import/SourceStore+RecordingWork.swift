@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// What the tasks of a recording have already, so that an import can say what it changes.
 package struct RecordingWork: Sendable {

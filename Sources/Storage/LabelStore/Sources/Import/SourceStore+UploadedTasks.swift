@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// A file that was uploaded to a project and is cut into tasks.
 package struct UploadedFile: Sendable {

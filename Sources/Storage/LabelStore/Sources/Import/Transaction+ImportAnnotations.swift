@@ -1,5 +1,6 @@
 internal import Consensus
 internal import QuorumCore
+internal import ServiceRecords
 
 /// An imported answer that is not stored yet.
 private struct NewAnswer {

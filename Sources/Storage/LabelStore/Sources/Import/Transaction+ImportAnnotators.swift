@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension SourceStore.Transaction {
     /// Maps imported annotator names to accounts. Unknown names get placeholder accounts that cannot log in.

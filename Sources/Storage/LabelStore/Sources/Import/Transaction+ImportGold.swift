@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension SourceStore.Transaction {
     /// Turns tasks into gold tasks. The gold answer replaces any label, the tasks leave normal dispatch, and existing

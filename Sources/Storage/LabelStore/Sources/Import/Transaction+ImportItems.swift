@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 extension SourceStore.Transaction {
     /// Creates tasks for the new items and fills in their task IDs.

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The parts of an existing task that an imported row must match.
 private struct ExistingItem {

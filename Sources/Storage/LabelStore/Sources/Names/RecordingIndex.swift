@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// Finds a project's files by the names that other tools have for them.
 ///

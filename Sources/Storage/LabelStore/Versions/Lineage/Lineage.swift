@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 /// The versions and exports of a project that contain a subject's examples.
 package struct Lineage: Sendable {

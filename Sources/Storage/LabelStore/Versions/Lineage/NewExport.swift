@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// An export that has been written and is ready to be recorded. `FinishedExport` describes the fields.
 package struct NewExport: Sendable {

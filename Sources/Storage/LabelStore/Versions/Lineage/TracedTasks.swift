@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The tasks behind the subject of a lineage query: a file, a speaker group, an annotator or an example.
 struct TracedTasks: Sendable {

@@ -1,4 +1,5 @@
 package import QuorumCore
+package import ServiceRecords
 
 extension VersionStore {
     /// Records a finished export, unless the same manifest has already been recorded for that destination.

@@ -1,4 +1,5 @@
-package import QuorumCore
+import QuorumCore
+package import ServiceRecords
 
 /// The width of the range of task IDs that one transaction reads. Unlike a list of IDs, a range gets a good query plan
 /// even before PostgreSQL has analyzed a new version.

@@ -1,5 +1,6 @@
 internal import Consensus
 package import QuorumCore
+package import ServiceRecords
 
 /// The judge whose verdicts a version has, with what the sample said about it when the version was frozen.
 ///

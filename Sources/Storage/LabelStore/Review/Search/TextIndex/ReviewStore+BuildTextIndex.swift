@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// A segment is built again once so many of its texts have changed. Until then, every search reads those.
 private let maxChanges = 32

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// Reads a project's texts for the index, with the same SQL expressions as a search.
 struct SearchedTexts {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// The part of the text index for a project's tasks within one range of IDs.
 package struct TextSegment: Sendable {

@@ -1,4 +1,5 @@
 internal import QuorumCore
+internal import ServiceRecords
 
 /// With more tasks to test, the words are frequent or the index is unfinished, and a scan is about as fast.
 private let maxCandidates = 50_000

@@ -1,0 +1,4 @@
+import BatchPrediction
+import CommandSupport
+
+extension StatusLine: PredictionStatus {}
