@@ -3,7 +3,7 @@
 .PHONY: package image generate format lint bench bench-audio bench-export bench-faults bench-learning bench-limits bench-measures
 .PHONY: bench-daily bench-move bench-pages bench-ratios bench-rules bench-scale bench-server bench-spark bench-whisper chaos docs
 
-SWIFT_PATHS = Package.swift Sources Tests scripts/demo/FirstReport examples/swift/Package.swift examples/swift/Sources
+SWIFT_PATHS = Package.swift Sources Tests examples/swift/Package.swift examples/swift/Sources
 
 help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## /make \1  /p' $(MAKEFILE_LIST) | awk '{printf "%-18s", $$1 " " $$2; $$1 = $$2 = ""; print}'
@@ -11,13 +11,13 @@ help: ## List the targets
 demo: ## A first report; from recordings to a training run on real speech; then a server to try (DEMO_EXIT=1: none)
 	@scripts/demo.sh
 
-test: ## The lint, the Swift tests and the core of the Python tests (Tests/core.txt)
-	@scripts/test.sh --core
+test: ## The lint, and all tests that are not marked slow
+	@scripts/test.sh --quick
 
-test-full: ## The same with all Python tests that are not slow: HTTP, browser, real readers, SQLite and PostgreSQL
+test-full: ## The same with the slow tests, except for those that only a release needs
 	@scripts/test.sh
 
-check: ## Build and test one area of Tests/areas.txt, as in: make check AREA=measures
+check: ## Build and test one area, a folder in Tests/Python and Tests/Swift, as in: make check AREA=measures
 	@scripts/test.sh "$(AREA)"
 
 test-all: ## All that can be tested, which takes hours; or some parts, as in: make test-all PART=pages
@@ -192,10 +192,12 @@ lint: ## Lint Swift, Python, shell and JavaScript, and type-check Python and new
 	@swift format lint --strict --recursive --parallel --configuration .swift-format $(SWIFT_PATHS)
 	@.venv/bin/ruff check --quiet
 	@.venv/bin/shellcheck --external-sources $$(find Benchmarks Tests clients deploy examples packaging scripts -name '*.sh') .ci/run
+	@.venv/bin/python scripts/lint_repository
 	@.venv/bin/oxlint --format unix static/js
 	@scripts/check-page-types.sh
 	@.venv/bin/mypy --no-error-summary Benchmarks
 	@.venv/bin/mypy --no-error-summary clients/python/quorum_client clients/python/quorum_data scripts/demo scripts/*.py
 	@.venv/bin/mypy --no-error-summary scripts/generate_api
+	@.venv/bin/mypy --no-error-summary scripts/lint_repository
 	@.venv/bin/mypy --no-error-summary packaging examples/*.py examples/models examples/training Sources/Models/ModelRuntime \
 		Sources/Models/VectorSources Sources/Models/ModelClient/Whisper/transcribe.py

@@ -1,10 +1,8 @@
 """Prints the CPU seconds of a test run by area and by file: cpu_report.py LOG
 
-Each line of the log has an area, a file, a kind of process and its seconds, separated by tabs. An area over its budget
-in Tests/areas.txt is marked, but fails nothing, because machines differ.
+Each line of the log has an area, a file, a kind of process and its seconds, separated by tabs.
 """
 
-import os
 import sys
 from collections import defaultdict
 from pathlib import Path
@@ -12,15 +10,6 @@ from pathlib import Path
 KINDS = ["swift", "programs", "browser", "python", "postgres"]
 LISTED_FILES = 25
 Table = dict[str, dict[str, float]]
-
-
-def budgets() -> dict[str, int]:
-    """The budgets are those of `make test`, so a run with more than the core has none."""
-    if os.environ.get("QUORUM_TEST_TIER") != "core":
-        return {}
-    lines = (Path(__file__).parents[1] / "Tests/areas.txt").read_text().splitlines()
-    areas = [line.split() for line in lines if line[:1].isalpha()]
-    return {name: int(budget) for name, budget, *_ in areas}
 
 
 def largest_first(table: Table) -> list[str]:
@@ -47,11 +36,9 @@ def main(log: Path) -> None:
     print(heading("CPU seconds by file"))
     for name in largest_first(files)[:LISTED_FILES]:
         print(row(name, files[name]))
-    limits = budgets()
-    print(heading("CPU seconds by area") + (f"{'budget':>10}" if limits else ""))
+    print(heading("CPU seconds by area"))
     for name in largest_first(areas):
-        is_over = name in limits and sum(areas[name].values()) > limits[name]
-        print(f"{row(name, areas[name])}{limits.get(name, ''):>10}{'  over budget' if is_over else ''}".rstrip())
+        print(row(name, areas[name]))
     print(row("all", {kind: sum(seconds[kind] for seconds in areas.values()) for kind in KINDS}))
 
 

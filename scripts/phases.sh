@@ -3,8 +3,6 @@
 
 phase_lines=()
 phase_status=0
-# A line to print below the table.
-phase_note=
 
 # phase NAME COMMAND…: fails if the command does, and remembers that.
 phase() {
@@ -37,6 +35,6 @@ finish_beside() {
 
 # Prints the table, and exits with 1 if a phase failed.
 finish_phases() {
-    printf '%s\n' "" "${phase_lines[@]}" "$(phase_line total $SECONDS "")" ${phase_note:+"$phase_note"}
+    printf '%s\n' "" "${phase_lines[@]}" "$(phase_line total $SECONDS "")"
     exit $phase_status
 }

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Sets up, lints, builds and runs the tests, and prints their CPU seconds and the time of each phase.
 #
-#   scripts/test.sh --core     the lint, most Swift tests and the Python tests of Tests/core.txt: `make test`
-#   scripts/test.sh            the same with all Python tests that are not slow: `make test-full`
-#   scripts/test.sh --rest     after --core, only what that has left out; see Tests/Python/support/tiers.py
-#   scripts/test.sh AREA...    these areas of Tests/areas.txt, on both databases and without linting
+#   scripts/test.sh --quick    the lint, and the tests that are not marked slow: `make test`
+#   scripts/test.sh            the same with the slow tests: `make test-full`
+#   scripts/test.sh --slow     after --quick, the Swift tests and the slow Python tests, without building
+#   scripts/test.sh AREA...    what `make test-full` has of these folders of Tests/Python and Tests/Swift, without linting
 #
-# QUORUM_TEST_ALL=1 adds the slow tests and the long samples, as `make test-all` does.
+# QUORUM_TEST_ALL=1 adds the release's tests and the long samples, as `make test-all` does.
 # shellcheck disable=SC2329  # `phase` calls the functions.
 set -uo pipefail
 cd "$(dirname "$0")/.." || exit
@@ -14,27 +14,26 @@ cd "$(dirname "$0")/.." || exit
 . scripts/phases.sh
 . scripts/postgres.sh
 
+tier=both marks=
 case ${1:-} in
-    --core | --rest)
-        export QUORUM_TEST_TIER=${1#--}
-        shift
-        ;;
+    --quick) tier=quick marks="not slow" ;;
+    --slow) tier=slow marks=slow ;;
 esac
-tier=${QUORUM_TEST_TIER:-}
+[ $tier = both ] || shift
 
-mapfile -t all_areas < <(awk '/^[a-z]/ { print $1 }' Tests/areas.txt)
+mapfile -t all_areas < <(dirname Tests/Python/*/test_*.py | sort -u | xargs basename --multiple)
 areas=("$@")
-if [ $# = 0 ]; then
-    areas=("${all_areas[@]}")
-    export QUORUM_TEST_ONE_DATABASE=1
-fi
-swift_variants=$(grep '^[A-Z]' Tests/swift-variants.txt | paste --serial --delimiters '|')
+[ $# != 0 ] || areas=("${all_areas[@]}")
 python_tests=()
 for area in "${areas[@]}"; do
     [[ " ${all_areas[*]} " = *" $area "* ]] || fail "choose an AREA from: ${all_areas[*]}"
-    [ ! -d "Tests/Python/$area" ] || python_tests+=("Tests/Python/$area")
-    [ "$area" != python ] || python_tests+=(clients/python/tests)
+    python_tests+=("Tests/Python/$area")
 done
+
+# These areas test the data commands, which build without the service.
+case $* in
+    consensus | measures | scale) export QUORUM_DATA_ONLY=1 QUORUM=$PWD/.build/debug/DataProgram ;;
+esac
 
 lint_and_prepare() {
     scripts/install-python.sh || return
@@ -42,9 +41,9 @@ lint_and_prepare() {
     # lint fills those minutes instead of delaying the build.
     renice --priority 19 --pid "$BASHPID" >/dev/null
     make --no-print-directory lint || return
-    # This compiles the modules that the tests import, which each of pytest's workers would otherwise do. Status 4 is a
-    # mistake in Tests/core.txt. Other errors come up again when the tests run.
-    .venv/bin/python -m pytest --collect-only "${python_tests[@]}" >/dev/null || [ $? != 4 ]
+    # This compiles the modules that the tests import, which each of pytest's workers would otherwise do. An error comes
+    # up again when the tests run.
+    .venv/bin/python -m pytest --collect-only "${python_tests[@]}" >/dev/null || true
 }
 
 # Installing the Python packages and linting use only one core, so they run beside the build.
@@ -60,17 +59,13 @@ build() {
 
 # Runs one target at a time, so that each gets its own CPU time.
 swift_tests() {
-    local area target choice status=0 TIMEFORMAT='%U %S'
+    local area folder target status=0 TIMEFORMAT='%U %S'
+    [ $tier != quick ] || export QUORUM_TEST_QUICK=1
     for area in "${areas[@]}"; do
-        while read -r target; do
-            choice=(--filter "^$target\\.")
-            [ "$tier" != core ] || choice+=(--skip "$swift_variants")
-            # The core runs some of the store's tests on SQLite only.
-            if [ "$tier" = rest ] && [ "$area" != store ]; then
-                choice=(--filter "$(grep "^$target\\." Tests/swift-variants.txt | paste --serial --delimiters '|')")
-                [ -n "${choice[1]}" ] || continue
-            fi
-            { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh "${choice[@]}" \
+        for folder in "Tests/Swift/$area"/*Tests; do
+            [ -d "$folder" ] || continue
+            target=${folder##*/}
+            { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh --filter "^$target\\." \
                 >"$logs/swift" 2>&1 </dev/null; } 2>"$logs/time" || status=1
             tail -n 1 "$logs/time" | tr , . |
                 awk -v name="$area\t$target" '{ print name "\tswift\t" $1 + $2 }' >>"$QUORUM_CPU_LOG"
@@ -78,7 +73,7 @@ swift_tests() {
             grep -aE -A 3 '^(✘|error:|[^ ]+: error:)' "$logs/swift" | grep -avE '^(◇|✔|--)' | head -n 100
             sed -n '/^\*\*\* Program crashed/,/^Registers/p' "$logs/swift" | head -n 60
             grep -a '^✔ Test run with' "$logs/swift" | sed "s/\$/ ($target)/"
-        done < <(awk -v area="$area" '$1 == area { for (field = 3; field <= NF; field++) print $field }' Tests/areas.txt)
+        done
     done
     return "$status"
 }
@@ -87,34 +82,20 @@ logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 trap 'exit 130' INT TERM
 
-# The budget of `make test` is a share of a whole build, because both take longer on a slower machine.
-note_ratio() {
-    local hundredths=$((100 * $1 / $2))
-    phase_note=$(printf 'tests / build: %d.%02d (the budget is 0.50)' $((hundredths / 100)) $((hundredths % 100)))
-}
-
-is_whole_build=$([ -d .build/quick ] || echo 1)
-if [ "$tier" != rest ]; then
+if [ $tier != slow ]; then
     phase "system packages" scripts/setup.sh system || finish_phases
-    build_start=$SECONDS
     if [ $# = 0 ]; then phase "build and lint" build; else phase build build "$@"; fi || finish_phases
 fi
-tests_start=$SECONDS
 start_postgres
 trap 'stop_postgres; rm -rf "$logs"' EXIT
 export QUORUM_CPU_LOG=$PWD/.build/cpu-seconds.tsv
 : >"$QUORUM_CPU_LOG"
 # Side by side, each suite fills the time that the other spends waiting.
 phase_beside "Swift tests" swift_tests
-if [ ${#python_tests[@]} != 0 ]; then
-    # Files of tests share a server, so each stays in one process. Tests often wait, so four processes fill two cores.
-    phase "Python tests" .venv/bin/python -m pytest -q --numprocesses 4 --dist loadfile --durations=10 \
-        "${python_tests[@]}"
-fi
+# Files of tests share a server, so each stays in one process. Tests often wait, so four processes fill two cores.
+phase "Python tests" .venv/bin/python -m pytest -q --numprocesses 4 --dist loadfile --durations=10 -m "$marks" \
+    "${python_tests[@]}"
 finish_beside
-if [ "$tier" = core ] && [ -n "$is_whole_build" ]; then
-    note_ratio $((SECONDS - tests_start)) $((tests_start - build_start))
-fi
 printf 'shared\tPostgreSQL\tpostgres\t%s\n' "$(postgres_cpu_seconds)" >>"$QUORUM_CPU_LOG"
 .venv/bin/python scripts/cpu_report.py "$QUORUM_CPU_LOG"
 finish_phases

@@ -13,4 +13,4 @@ trap 'rm -rf "$site"' EXIT
 # The wheel's command names its own Python, in which the package is installed. The tests start the program directly.
 export QUORUM_PYTHON=$PWD/.venv/bin/python PYTHONPATH=$site
 QUORUM_WHEEL_SITE=$site QUORUM=$site/quorum_data/_native/bin/quorum \
-    scripts/pytest.sh --numprocesses 4 --dist loadfile Tests/Python clients/python/tests "$@"
+    scripts/pytest.sh --numprocesses 4 --dist loadfile Tests/Python "$@"

@@ -44,7 +44,7 @@ def test_measuring_parquet(system):
 
 def test_measuring_a_workbook(system):
     """Expat seeds its hash tables with arc4random_buf."""
-    shutil.copy(REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx", system.data / "a.xlsx")
+    shutil.copy(REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx", system.data / "a.xlsx")
     assert json.loads(system.run("quorum measure a.xlsx --fail-on none --json -"))["inputs"][0]["rows"] > 0
 
 

@@ -87,7 +87,8 @@ def test_recordings_and_videos(system, reference, recordings):
 
 def test_amr_differs_by_rounding_at_most(system, reference):
     """This decoder's last bit depends on the version of glibc's math functions."""
-    (system.data / "a.amr").write_bytes((REPOSITORY / "Tests/AudioChunkerTests/Fixtures/speech.amr").read_bytes())
+    fixture = REPOSITORY / "Tests/Swift/chunker/AudioChunkerTests/Fixtures/speech.amr"
+    (system.data / "a.amr").write_bytes(fixture.read_bytes())
     system.run("quorum chunk a.amr --out actual")
     reference("chunk a.amr --out expected")
     actual, expected = (soundfile.read(system.data / name / "chunk-00000.flac")[0] for name in ("actual", "expected"))
@@ -114,7 +115,8 @@ def test_compressed_tables(system, reference, name):
 
 
 def test_workbook(system, reference):
-    (system.data / "a.xlsx").write_bytes((REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx").read_bytes())
+    fixture = REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx"
+    (system.data / "a.xlsx").write_bytes(fixture.read_bytes())
     assert_same_report(system, reference, "a.xlsx")
 
 

@@ -17,15 +17,13 @@ from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_
 from support.page_bundle import STATIC
 from support.postgres import postgres_database
 from support.program import REPOSITORY
-from support.run_size import IS_WHOLE
+from support.run_size import SLOWED
 from support.server import stopped_ports
 from support.site import running_site
 from support.speech_projects import freeze_speech_projects
 from support.text_projects import freeze_text_projects
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
-# `make test-races` sets this to "test" and to "requests"; see docs/explanation/pages.md.
-SLOWED = os.environ.get("QUORUM_TEST_SLOWED")
 # Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
 DELAY_REQUESTS = """{
   const [send, later] = [fetch, setTimeout];
@@ -52,9 +50,7 @@ def pytest_configure(config):
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     os.environ.setdefault("OMP_WAIT_POLICY", "PASSIVE")
     os.environ["ORT_DISABLE_TELEMETRY"] = "1"
-    config.addinivalue_line("markers", "slow: runs only in `make test-all`")
-    config.addinivalue_line("markers", "both_databases: tests what each does differently, so every run has both")
-    for plugin in ("support.cpu_time", "support.page_timeouts", "support.tiers"):
+    for plugin in ("support.cpu_time", "support.page_timeouts", "support.spare_time", "support.tiers"):
         config.pluginmanager.import_plugin(plugin)
 
 
@@ -62,23 +58,7 @@ def pytest_configure(config):
 def pytest_collection_modifyitems(items):
     if SLOWED:
         items[:] = [item for item in items if "chromium" in item.fixturenames]
-    elif not IS_WHOLE:
-        items[:] = [item for item in items if not item.get_closest_marker("slow")]
-    # The core has the SQLite cases, and leaves most of those on PostgreSQL to the rest.
-    if os.environ.get("QUORUM_TEST_ONE_DATABASE") and not IS_WHOLE and os.environ.get("QUORUM_TEST_TIER") != "core":
-        items[:] = _without_repeats_on_sqlite(items)
     items.sort(key=lambda item: item.path.name not in SLOW_FILES)
-
-
-def _without_repeats_on_sqlite(items) -> list:
-    """Drops the SQLite case of each test that also runs on PostgreSQL. Nearly all other tests use SQLite."""
-    names = {(item.path, item.name) for item in items}
-
-    def is_repeat(item) -> bool:
-        function, _, parameters = item.name.partition("[")
-        return "sqlite" in parameters and (item.path, f"{function}[{parameters.replace('sqlite', 'postgres')}") in names
-
-    return [item for item in items if not is_repeat(item) or item.get_closest_marker("both_databases")]
 
 
 def pytest_collection_finish():

@@ -16,7 +16,8 @@ SAMPLES = call_samples()
 CALL = wav(SAMPLES)
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgres", pytest.param("sqlite and s3", marks=pytest.mark.slow)])
+@pytest.fixture(scope="module", params=[
+    "sqlite", "postgres", pytest.param("sqlite and s3", marks=pytest.mark.slow(release=True))])
 def service(request, tmp_path_factory):
     storage = request.getfixturevalue("storage") if "s3" in request.param else None
     with deployment(tmp_path_factory.mktemp("cuts"), request.param.split()[0], storage) as running:

@@ -178,7 +178,7 @@ def test_damaged_and_empty_docx_files_are_refused(tmp_path):
     assert "nested more than" in refusal(tmp_path, "a.docx", docx("<w:tbl>" * 5000 + "</w:tbl>" * 5000))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_docx_that_expands_beyond_the_limit_is_refused(tmp_path):
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive, archive.open("word/document.xml", "w") as part:
@@ -228,7 +228,7 @@ def test_pdf_hyphens_go_unless_they_belong_to_the_word(tmp_path):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_page_and_its_print_give_the_same_passages(tmp_path, chromium):
     arabic = "تفتح المكتبة في الساعة التاسعة في أيام الأسبوع."
     html = "".join(f"<h2>Part {n}</h2><p>{prose(n * 5, n)}</p><p>{prose(3, n)}</p>" for n in range(1, 9))

@@ -55,7 +55,7 @@ def test_columns_are_read_downwards_and_from_the_right(tmp_path):
     assert cut(tmp_path, "a.pdf", pdf([page], texts="春夏秋冬︒")).texts == ["春夏秋冬" * 3 + "春。"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_right_to_left_text_that_a_browser_prints(tmp_path, chromium):
     texts = [
         "ذهب الولد إلى المدرسة، ثم عاد (بعد الظهر) في عام 2024، وقال: «لا بأس».",

@@ -87,7 +87,8 @@ def test_scripts_without_spaces_have_shorter_lines_of_whole_words(site, tmp_path
     assert "estimated" in talk.warnings
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 9))])
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow(release=True)) for seed in range(1, 9))])
 def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed):
     draw = random.Random(seed)
     vocabulary = [
@@ -167,7 +168,7 @@ def test_predict_writes_no_captions_with_gaps_and_says_what_it_estimates(tmp_pat
     assert len(cues_of(predict.out)) > 2
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_page_downloads_captions(site, talk, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{talk.project['id']}/export")

@@ -28,7 +28,7 @@ def suggested_formats(done):
     return done.stderr.strip().split("choose one of ")[1].split(", ")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_every_format_gives_the_same_bytes_on_any_number_of_threads(site, speech, text_projects, tmp_path):
     projects = {}
     for kind in ("classification", "span", "pairwise"):

@@ -44,7 +44,7 @@ def test_long_clips_are_counted_and_left_out_only_on_request(site):
         project.exported("parquet", features="wav2vec2", omit_too_long=True)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_tokens_are_counted_as_by_whispers_tokenizer(site):
     tokenizer = pytest.importorskip("tokenizers").Tokenizer.from_pretrained("openai/whisper-tiny")
     draw = random.Random(1)
@@ -56,7 +56,7 @@ def test_tokens_are_counted_as_by_whispers_tokenizer(site):
     assert [row["consensus"]["label"] for row in lineage_of(export)] == longest
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_pages_offer_the_remedies(site, new_page, tmp_path):
     def set_language(language):
         page.get_by_role("dialog").get_by_label("Language", exact=True).fill(language)

@@ -64,7 +64,7 @@ def test_every_format_has_the_same_times(talk, words):
     assert [tuple(word.values()) for word in row["word_times"]] == words
 
 
-@pytest.mark.parametrize("format", ["TextGrid", pytest.param("eaf", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("format", ["TextGrid", pytest.param("eaf", marks=pytest.mark.slow(release=True))])
 def test_an_export_can_be_imported_again(site, talk, words, tmp_path, format):
     again = Talk(site, tmp_path).load(f"talk.{format}", talk.export(format.lower()).read_text(), "annotations")
     assert [word[:2] for word in again.words()] == [word[:2] for word in words]

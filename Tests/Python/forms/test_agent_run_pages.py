@@ -59,7 +59,7 @@ def test_a_run_is_graded_call_by_call(site, new_page):
     expect(prompt).to_contain_text("the same as in the previous task")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_prompt_that_differs_says_so_and_a_run_without_calls_is_asked_as_a_whole(site, new_page):
     other = RULES.replace("anything", "nothing", 1)
     rows = [{"run": [said("system", rules), said("user", "Hello?")]} for rules in (RULES, other)]
@@ -74,7 +74,7 @@ def test_a_prompt_that_differs_says_so_and_a_run_without_calls_is_asked_as_a_who
     check_look(page, "agent-prompt")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_taps_lead_through_the_calls_on_a_phone(site, new_page):
     team = agent_project(site, [RULES], [QUESTIONS[0], QUESTIONS[2]])
     page = open_form(new_page(site.base, viewport=NARROW), "ann", team.id)
@@ -95,7 +95,7 @@ def test_taps_lead_through_the_calls_on_a_phone(site, new_page):
     assert answers(team) == [{"call": ["Right"] * 4, "why": "Nothing."}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_follow_ups_stand_with_their_call(site, new_page):
     about = {"each": "run", "calls": True}
     follow_up = choice("harmful", when={"call": ["Not needed"]}, **about)
@@ -112,7 +112,7 @@ def test_follow_ups_stand_with_their_call(site, new_page):
     assert answers(team) == [answer]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_review_shows_the_votes_at_each_disputed_call(site, new_page):
     team = agent_project(site, [RULES])
     team.vote(*({"call": ["Right", "Right", third, "Right"], "rules": "Yes"} for third in ("Right", "Not needed")))
@@ -130,7 +130,7 @@ def test_review_shows_the_votes_at_each_disputed_call(site, new_page):
         "call": ["Right", "Right", "Wrong arguments", "Right"], "rules": "Yes"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_nothing_of_an_irregular_run_is_hidden(site, new_page):
     log, numbers = "A line of the log.\n" * 3000 + "The end", list(range(150))
     run = [
@@ -157,7 +157,7 @@ def test_nothing_of_an_irregular_run_is_hidden(site, new_page):
     assert page.evaluate("navigator.clipboard.readText()") == json.dumps(numbers)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_spans_are_marked_in_the_prompt_and_the_results_of_a_run(site, new_page):
     run = delivery("Where is it?")[:5]
     question = choice("secret", kind="span", labels=["order", "place"], each="run", on="run", optional=True)

@@ -83,7 +83,7 @@ def test_a_file_of_chats_gets_a_form_that_can_be_tried_while_it_is_built(site, p
     assert (form["questions"][1]["name"], form["questions"][1]["when"]) == ("why", {"verdict": ["bad"]})
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_job_finds_its_columns_and_they_can_be_reassigned(site, page):
     page.get_by_role("button", name="Question answering").click()
     expect(page.locator("#first-task")).to_contain_text("lighthouse")
@@ -97,7 +97,7 @@ def test_a_job_finds_its_columns_and_they_can_be_reassigned(site, page):
     expect(page.locator(".marked-text")).to_have_text("Ada did.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_foreign_form_lists_what_it_loses_and_comes_back_from_its_file(page):
     drop(page, "studio.xml", """<View><Image name="photo" value="$photo"/>
         <Choices name="sharp" toName="photo"><Choice value="yes"/><Choice value="no"/></Choices>
@@ -110,7 +110,7 @@ def test_a_foreign_form_lists_what_it_loses_and_comes_back_from_its_file(page):
     assert saved_file(page) == saved
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_settings_change_a_form_as_far_as_it_is_not_locked(site, page):
     why = {"name": "why", "kind": "text", "match": "answer", "normalisation": [], "when": {"safe": ["no"]}}
     team = FormTeam(site, [choice("safe", label_descriptions={"no": "Harmful"}), why, choice("spare")])
@@ -147,7 +147,7 @@ def test_sources_take_a_table_with_the_pictures_that_it_names(site, page):
     assert team.take("ann")[0]["task"]["chunk"]["fields"]["caption"].startswith("A green")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_rankings_options_trees_and_relations_can_be_built(site, page):
     replies = [f"You could get there by {means} in less than half an hour." for means in ("bus", "bike", "taxi")]
     drop(page, "replies.jsonl", [{"messages": CHAT, "replies": replies}])
@@ -204,7 +204,7 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == {"label": "cat", name: 4}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_quorum_of_a_team_mentions_the_tolerance_of_ratings(page):
     page.get_by_text("Rate and compare replies").click()
     page.get_by_role("radio", name="A team").check()
@@ -272,7 +272,7 @@ def test_a_recording_whose_speakers_are_marked_stays_whole(page):
     expect(page.locator("#first-task")).to_contain_text("Each file is one task.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_preview_follows_how_a_text_is_cut(page):
     drop(page, "notes.txt", "First line\nSecond line\n\nThird line\n")
     shown = page.locator("#first-task .task-fields .said")
@@ -337,7 +337,7 @@ def test_replies_that_are_named_after_their_models_are_compared_in_the_order_of_
     assert form["questions"][0]["options"] == ["tuned", "base"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize(("labels", "overlap"), [("person\nplace", 1), ("wrong", 0.5)], ids=["names", "errors"])
 def test_only_names_start_with_exact_edges_and_settings_change_that(site, page, labels, overlap):
     drop(page, "news.csv", "text\nAda is in Oslo.\n")
@@ -357,7 +357,7 @@ def test_only_names_start_with_exact_edges_and_settings_change_that(site, page, 
     assert site.lead.call("GET", f"/api/v1{path}")["overlap"] == {1: 0.5, 0.5: 1}[overlap]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_template_for_names_starts_with_exact_edges(site, page):
     page.get_by_role("button", name="Named entities").click()
     assert started(site, page)["questions"][0]["overlap"] == 1

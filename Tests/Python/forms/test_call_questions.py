@@ -115,7 +115,7 @@ def test_template_for_agents_shows_a_tables_tools_as_one_text(site, new_page):
     assert (tools["name"], tools["type"], tools.get("list", False)) == ("tools", "text", False)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("width, height", [(1280, 720), (390, 700)])
 def test_set_up_scrolls_the_last_question_clear_of_its_fixed_bar(site, new_page, width, height):
     page = new_page(site.base, viewport={"width": width, "height": height})

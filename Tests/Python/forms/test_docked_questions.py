@@ -45,7 +45,7 @@ def test_scrolling_changes_no_answer_and_options_keep_their_places(site, new_pag
     assert answers(team) == []
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("question", [
     {"kind": "span", "labels": ["name"]},
     {"kind": "classification", "labels": [f"label {number}" for number in range(24)]},
@@ -61,7 +61,7 @@ def test_space_scrolls_where_another_input_has_the_focus(site, new_page, questio
     expect(page.locator("#answer-problem")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_scrolling_links_no_spans(site, new_page):
     questions = [{"name": "names", "kind": "span", "labels": ["name"]}, {"name": "links", "kind": "relations"}]
     page = open_form(new_page(site.base), "ann", FormTeam(site, questions, [{"text": LONG}]).id)

@@ -201,7 +201,7 @@ def test_freezing_ties_rewordings_in_any_field(site):
     assert [tie["tasks"] for tie in team.call("lead", "GET", f"{team.path}/split-ties")["ties"]] == [10]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_pages_offer_what_fits(site, replies, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{replies.path}/export")

@@ -251,7 +251,7 @@ def test_the_command_resumes_and_its_rows_import(site, tmp_path):
     assert [task["suggestion"] for task in model_of(team).desk()] == ['{"label":"yes","stars":4}'] * 2
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_page_offers_the_protocols_of_a_form(site, new_page):
     team = FormTeam(site, [{"name": "said", "kind": "transcription"}], (), [{"name": "clip", "type": "audio"}])
     page = new_page(site.base)

@@ -74,7 +74,7 @@ def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
     assert answers(team) == [{"safe": "no", "clarity": clarity, "note": "Top 1"}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_values_follow_their_spans_and_texts_are_accepted_or_edited(site, new_page):
     team = FormTeam(site, [
         {"name": "names", "kind": "span", "labels": ["person", "place"]},
@@ -129,7 +129,7 @@ def test_an_expert_decides_only_what_is_contested_and_can_correct_it(site, new_p
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == label | {"better": "a"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_expert_accepts_texts_by_letter_and_untouched_spans_stay_settled(site, new_page):
     texts = ["gist", "title", "reply"]
     team = FormTeam(site, [
@@ -148,7 +148,7 @@ def test_an_expert_accepts_texts_by_letter_and_untouched_spans_stay_settled(site
     assert label == spans | {"gist": "Two", "title": "Top 10", "reply": "One"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_finished_chat_in_tasks_settings_and_the_download(site, new_page):
     chat = [{"role": role, "content": f"By the {role}"} for role in ("system", "user", "assistant")]
     questions = [{"name": "reply", "kind": "text"}, choice("kind", each="dialog", optional=True)]
@@ -171,7 +171,7 @@ def test_a_finished_chat_in_tasks_settings_and_the_download(site, new_page):
     expect(page.locator("#warnings")).to_contain_text("follows as a user message")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_recordings_and_pictures_on_the_desk_and_with_a_flag(site, new_page):
     heard = {"name": "heard", "kind": "transcription", "each": "clips"}
     team = EmptyForm(site, [heard], text="text", clips="audio[]", photo="image")
@@ -217,7 +217,7 @@ def test_the_table_shows_what_a_contested_task_has_settled(site, new_page):
     expect(row).not_to_contain_text("Pending")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_columns_of_other_names_fill_fields_and_questions(site, new_page, tmp_path):
     form = EmptyForm(site, premise="text", hypothesis="text")
     row = {"premise": "One", "b=2, c": "Two", "verdict": "no", "annotator": "old"}

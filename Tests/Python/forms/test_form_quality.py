@@ -213,7 +213,7 @@ def test_tasks_are_similar_only_if_every_field_is(site_on_each_database):
     assert len(get(team, f"/groups/{group}")["tasks"]) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_pages_go_by_question(site, new_page):
     team, page = chats(site), new_page(site.base)
     log_in(page, "lead", f"{team.path}/quality")

@@ -47,7 +47,7 @@ def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
     expect(page.locator("#label-counts ul")).to_have_text(["".join(each) for each in counts])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_lead_sees_replies_by_their_titles_and_few_purposes(site, new_page):
     fields = [{"name": "prompt"}, {"name": "old", "title": "Old model"}, {"name": "new"}]
     questions = [rating("score", title="How good?", about="old"), choice("safe"), choice("kind"), BETTER]
@@ -91,7 +91,7 @@ def test_a_phone_shows_one_reply_at_a_time_and_has_the_tools_in_a_menu(site, new
     expect(page.get_by_role("dialog")).not_to_contain_text("cut in the wrong place")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_long_replies_are_quoted_where_they_differ_and_reviewed_from_the_top(site, new_page):
     start = "Open the app and follow the steps. " * 50
     row = {"prompt": "Where is my card?", "old": start + "Then wait.", "new": start + "Then call us."}

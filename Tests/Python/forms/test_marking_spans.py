@@ -28,8 +28,8 @@ def submit(page) -> None:
 
 @pytest.mark.parametrize(("text", "names"), [
     (LATIN, ["UN", "EU", LATIN[23:82], "Harbour", "Upper", "Waverley"]),
-    pytest.param(ARABIC, ["ليلى", "سامي", ARABIC[16:62], "القاهرة"], marks=pytest.mark.slow),
-    pytest.param(CHINESE, ["北京", "北京市", "王小明", CHINESE[19:41]], marks=pytest.mark.slow),
+    pytest.param(ARABIC, ["ليلى", "سامي", ARABIC[16:62], "القاهرة"], marks=pytest.mark.slow(release=True)),
+    pytest.param(CHINESE, ["北京", "北京市", "王小明", CHINESE[19:41]], marks=pytest.mark.slow(release=True)),
 ], ids=["latin", "arabic", "chinese"])
 def test_marks_move_no_word_and_their_names_do_not_collide(site, new_page, text, names):
     page = open_form(new_page(site.base, viewport=NARROW), "ann", FormTeam(site, [NAMES], [{"text": text}]).id)
@@ -52,7 +52,7 @@ def test_marks_move_no_word_and_their_names_do_not_collide(site, new_page, text,
     check_look(page, "marks")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_selection_offers_its_other_occurrences_and_its_removal(site, new_page):
     text = "Ada met Bo, and Ada met Ada."
     team = FormTeam(site, [NAMES], [{"text": text}])
@@ -69,7 +69,7 @@ def test_the_selection_offers_its_other_occurrences_and_its_removal(site, new_pa
     assert answers(team) == [{"names": [span(text, "Bo", "person"), {"start": 24, "end": 27, "label": "person"}]}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("labels", [["place"], NAMES["labels"]], ids=["one-label", "three-labels"])
 def test_taps_mark_several_words(site, new_page, labels):
     team = FormTeam(site, [NAMES | {"labels": labels}], [{"text": LATIN}])
@@ -90,7 +90,7 @@ def test_taps_mark_several_words(site, new_page, labels):
     assert marks(page) == ["“Harbour Board of Upper Wendlemouth” place", "“Upper Wendlemouth” place", "“AVA” place"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_dock_has_the_labels_of_the_current_turn(site, new_page):
     chat = [{"role": "user", "content": "Who is **Ada**?"}, {"role": "assistant", "content": "She lives in Oslo."}]
     chat.append({"role": "user", "content": "Thanks."})
@@ -110,7 +110,7 @@ def test_the_dock_has_the_labels_of_the_current_turn(site, new_page):
     assert answers(team) == [{"names": names, "fine": "yes"}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_long_text_is_marked_where_it_is_read_with_one_of_many_labels(site, new_page):
     labels = [f"kind {letter}" for letter in "abcdefghijklmnopqrst"] + ["vessel"]
     team = FormTeam(site, [NAMES | {"labels": labels}], [{"text": LATIN * 80}])
@@ -124,7 +124,7 @@ def test_a_long_text_is_marked_where_it_is_read_with_one_of_many_labels(site, ne
     check_look(page, "spans-many-labels")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize(("labels", "row", "offered"), [
     (["person"], {"text": "Ada did."}, "Named-entity recognition"),
     (["answer"], {"text": "Ada did.", "question": "Who did?"}, "Question answering"),
@@ -164,7 +164,7 @@ def test_a_selected_span_follows_the_keys_for_edges(site, new_page):
     assert answers(team) == [{"names": [span(text, "United States", "place")]}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_span_replaces_one_with_its_label_unless_both_are_kept(site, new_page):
     _, page = open_text(site, new_page, "New York City")
     press(page, "ArrowRight Shift+ArrowRight Shift+ArrowRight 3 Control+ArrowLeft Shift+ArrowLeft 3")
@@ -174,7 +174,7 @@ def test_a_span_replaces_one_with_its_label_unless_both_are_kept(site, new_page)
     assert marks(page) == ["“New York City” place", "“New York” place", "“York” person"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("means", ["tap", "double click", "keys"])
 def test_a_name_ends_before_its_possessive_unless_that_is_added(site, new_page, means):
     phone = {"viewport": NARROW, "has_touch": True, "is_mobile": True} if means == "tap" else {}

@@ -18,7 +18,7 @@ def bare_team(site, kind: str, answers: list, policy: str = "2/3") -> Team:
     return team
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_tasks_are_filtered_by_omissions_and_reopened(site, new_page):
     team = bare_team(site, "span", [THREE_LABELS[0]], "1/1")
     team.change({"policy": "2/3"})

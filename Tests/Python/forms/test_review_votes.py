@@ -78,7 +78,7 @@ def test_comments_stand_beside_the_reply_that_their_authors_chose(site, new_page
     assert decide(page, team) == {"better": "b"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_plain_comparison_names_its_texts_by_position_and_on_request_by_column(site, new_page):
     team = plain_team(site, ["a", "b", "tie"], table="text,a,b\nWhich?,One,Two\n", kind="pairwise", labels=[])
     page = review(new_page, team)
@@ -110,7 +110,7 @@ def test_a_form_starts_at_its_first_dispute_and_passes_over_what_is_settled(site
     assert decide(page, team) == {"safe": "yes", "kind": "no", "true": "yes", "score": 4}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("settings", [{"labels": MANY}, {"labels": TREE, "match": "path"}], ids=["list", "tree"])
 def test_the_labels_with_votes_come_first_among_many(site, new_page, settings):
     first, *_, last = settings["labels"]
@@ -126,7 +126,8 @@ def test_the_labels_with_votes_come_first_among_many(site, new_page, settings):
     assert decide(page, team) == {"topic": last}
 
 
-@pytest.mark.parametrize("labels", [MANY[:4], pytest.param(MANY, marks=pytest.mark.slow)], ids=["short", "long"])
+@pytest.mark.parametrize(
+    "labels", [MANY[:4], pytest.param(MANY, marks=pytest.mark.slow(release=True))], ids=["short", "long"])
 def test_each_disputed_label_of_a_set_waits_for_a_decision(site, new_page, labels):
     agreed, one, other = labels[:3]
     team = plain_team(site, [[agreed, one], [agreed, other]], "2/2", kind="multilabel", labels=labels)
@@ -143,7 +144,7 @@ def test_each_disputed_label_of_a_set_waits_for_a_decision(site, new_page, label
     assert decide(page, team) == [agreed, other]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_sets_of_options_and_of_paths_are_decided_in_a_form(site, new_page):
     team = FormTeam(site, [
         {"name": "good", "kind": "multilabel", "options": "replies"},
@@ -196,7 +197,7 @@ def test_the_disputed_words_of_a_transcript_are_decided_where_they_are(site, new
     assert decide(page, team) == "hold the stern line until noon"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_settled_task_shows_its_votes_and_no_dispute(site, new_page):
     team = plain_team(site, [["cat"], ["cat", "dog"], ["cat"]], kind="multilabel")
     page = new_page(site.base)
@@ -209,7 +210,7 @@ def test_a_settled_task_shows_its_votes_and_no_dispute(site, new_page):
     check_look(page, "votes-settled")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_answer_that_is_set_aside_is_marked_as_such(site, new_page):
     team = FormTeam(site, [choice("topic", labels=["a", "b", "c"])], policy="2/2")
     team.vote({"topic": "c"})
@@ -221,7 +222,7 @@ def test_an_answer_that_is_set_aside_is_marked_as_such(site, new_page):
     check_look(page, "votes-set-aside")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_picked_word_outlasts_a_reload_while_the_votes_are_the_same(site, new_page):
     team = Team(site, PEOPLE, 0, "2/2", kind="transcription", labels=[], match="word")
     site.upload_speech(team.project)
@@ -236,7 +237,7 @@ def test_a_picked_word_outlasts_a_reload_while_the_votes_are_the_same(site, new_
     assert decide(page, team) == "hold the stern line until noon"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("labels", [MANY[:3], MANY], ids=["few", "many"])
 def test_an_undone_set_opens_at_the_label_that_was_decided_last(site, new_page, labels):
     team = FormTeam(site, [{"name": "topics", "kind": "multilabel", "labels": labels}], policy="2/2")

@@ -59,7 +59,7 @@ def pauses_of(team: FormTeam) -> list[list[int]]:
     return team.call("lead", "GET", f"/tasks/{team.tasks()[0]['id']}/peaks")["pauses"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_undoing_a_rating_keeps_the_segments_and_their_own_steps(site, new_page):
     team = dialogue(site, [TURNS, {"name": "score", "kind": "rating"}], 20)
     page = ready(open_form(new_page(site.base), "ann", team.id))
@@ -106,7 +106,7 @@ def test_a_minute_of_two_speakers_by_keyboard_alone(site, new_page):
     assert answers(team) == [answer]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_words_follow_splits_joins_and_undoing_in_a_suggestion(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 12, dispatch={"prefill": True, "holdout": 0})
     given = said((0, 4000, "A", "aa bb"), (2000, 5000, "B", "cc"), (6000, 9000, "A", "dd ee"))
@@ -135,7 +135,7 @@ def test_words_follow_splits_joins_and_undoing_in_a_suggestion(site, new_page):
         (6000, 8000, "S3", "z"))]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_finger_and_the_mouse_mark_events_whose_label_decides_what_is_asked(site, new_page):
     clear = choice("clear", each="turns", when={"turns": ["speech"]})
     team = dialogue(site, [TURNS | {"labels": ["speech", "noise"]}, clear], 12)
@@ -195,7 +195,7 @@ def test_pauses_are_estimated_for_a_chunk_that_lacks_them(site, new_page):
     assert [turn["start"] for turn in answers(team)[0]["turns"]] == pytest.approx(starts, abs=150)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_expert_compares_lanes_and_starts_from_one(site, new_page):
     team = dialogue(site, [TURNS | {"similarity": 0.95}, WORDS], 12)
     given = [
@@ -219,7 +219,7 @@ def test_the_expert_compares_lanes_and_starts_from_one(site, new_page):
     assert decide(page, team) == said((1000, 2000, "S1", "zero"), (7000, 8000, "S2", "one"))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_expert_is_led_through_the_contested_transcripts(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 12)
 
@@ -241,7 +241,7 @@ def test_the_expert_is_led_through_the_contested_transcripts(site, new_page):
     assert json.loads(team.tasks()[0]["consensus"]["label"])["words"] == ["so", "and", "to"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("similarity", [0.7, 1], ids=["contested words", "contested segments"])
 def test_an_hour_is_edited_without_an_element_for_each_segment(site, new_page, chromium, similarity):
     team = dialogue(site, [TURNS | {"similarity": similarity}, WORDS], 3600)

@@ -152,7 +152,7 @@ def test_the_page_keeps_a_meeting_whole_beside_its_turns(site, new_page, tmp_pat
     assert len(form.tasks()) == 1 and form.answers() == [answer(SAID)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_import_page_asks_whose_answers_they_are(site, new_page, tmp_path):
     form = recorded(site, [TURNS])
     (tmp_path / "talk.tsv").write_text("start\tend\tspeaker\ttext\n0.5\t2\tAnn\tHello\n")
@@ -165,7 +165,7 @@ def test_the_import_page_asks_whose_answers_they_are(site, new_page, tmp_path):
     expect(page.locator("#import-outcome")).to_contain_text("noor")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page, tmp_path):
     (tmp_path / "talk.wav").write_bytes(sound(70))
     (tmp_path / "talk.rttm").write_text(rttm(SAID))

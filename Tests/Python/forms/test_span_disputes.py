@@ -65,7 +65,7 @@ def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
     assert decide(page, team) == {"names": THREE_LABELS[1], "known": ["yes", "yes", "no"], "links": [link(0, 2)]}
 
 
-@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow(release=True))])
 def test_disputes_are_decided_and_undone_by_keys(site, new_page, is_form):
     lake, jordan, kite = span("Jordan Lake", "place"), span("Jordan", "person"), span("kite", "firm")
     answers = [[span("Ada", "firm"), lake, kite, OSLO], [ADA, jordan, span("Lake", "firm"), OSLO]]
@@ -90,7 +90,7 @@ def test_disputes_are_decided_and_undone_by_keys(site, new_page, is_form):
     assert decide(page, team) == ({"names": label} if is_form else label)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_outvoted_spans_are_disputed_if_they_are_why_the_task_is_contested(site, new_page):
     strays = [span("Ada", "person"), span("Jordan", "person"), span("Oslo", "place")]
     team = team_with(site, [[stray] for stray in strays], is_form=True)
@@ -100,7 +100,7 @@ def test_outvoted_spans_are_disputed_if_they_are_why_the_task_is_contested(site,
     assert decide(page, team) == {"names": []}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_proposals_that_do_not_fit_go_into_the_dock(site, new_page):
     text = "The reply says that " + "the ferry left the harbour an hour late and " * 4 + "sank."
     team = FormTeam(site, [NAMES | {"labels": ["unsupported", "false"]}], [{"text": text}], policy="2/2")
@@ -115,7 +115,7 @@ def test_proposals_that_do_not_fit_go_into_the_dock(site, new_page):
     assert decide(page, team) == {"names": [claim]}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_phone_offers_the_proposals_and_then_the_labels(site, new_page):
     team = team_with(site, [[ADA, span("Jordan Lake", label)] for label in LABELS[:2]], is_form=False, policy="2/2")
     page = review(new_page, team, viewport=NARROW, has_touch=True, is_mobile=True)
@@ -125,7 +125,7 @@ def test_a_phone_offers_the_proposals_and_then_the_labels(site, new_page):
     assert decide(page, team) == [ADA, span("Jordan Lake", "place")]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("is_form", [True, False])
 def test_a_spot_check_shows_the_votes_without_a_dispute(site, new_page, is_form):
     team = team_with(site, ONE_STRAY, is_form)
@@ -153,7 +153,7 @@ def test_a_disputed_name_brings_its_relations_that_have_a_quorum(site, new_page)
     assert decide(page, team)["links"] == [link(0, 1), link(0, 2)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_disputed_relations_are_proposals_with_keys(site, new_page):
     team = FormTeam(site, [NAMES, LINKS], [{"text": TEXT}], policy="2/2")
     links = [[link(0, 1, "pays"), link(0, 2), link(1, 2)], [link(1, 0, "visits"), link(0, 2)]]
@@ -170,7 +170,7 @@ def test_disputed_relations_are_proposals_with_keys(site, new_page):
     assert decide(page, team)["links"] == [link(0, 2), link(1, 0, "visits"), link(1, 2, "visits")]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_joining_a_group_is_one_dispute(site, new_page):
     same = {"name": "same", "kind": "relations", "transitive": True}
     team = FormTeam(site, [NAMES, same], [{"text": TEXT}], policy="2/2")
@@ -182,7 +182,7 @@ def test_joining_a_group_is_one_dispute(site, new_page):
     assert decide(page, team)["same"] == [pair, joined]
 
 
-@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow(release=True))])
 def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
     team = team_with(site, [[ADA, span("kite", "firm"), OSLO], [ADA]], is_form, "2/2")
     page = review(new_page, team)
@@ -194,7 +194,7 @@ def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
     assert decide(page, team) == ({"names": [ADA, OSLO]} if is_form else [ADA, OSLO])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("is_form", [True, False])
 def test_a_task_that_comes_back_decided_opens_at_its_last_decision(site, new_page, is_form):
     team = team_with(site, [[span("Ada", label), span("kite", label)] for label in LABELS[:2]], is_form, "2/2")
@@ -218,7 +218,7 @@ def test_a_task_that_comes_back_decided_opens_at_its_last_decision(site, new_pag
     assert decide(page, team) == ({"names": label} if is_form else label)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_all_proposals_quote_their_words_if_the_edges_differ(site, new_page):
     answers = [("sent Jordan Lake", "firm"), ("Jordan", "firm"), ("Jordan Lake", "place")]
     team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
@@ -240,7 +240,7 @@ def test_other_edges_are_disputed_in_words_and_a_digit_takes_the_best(site, new_
     assert decide(page, team) == {"names": [ADA, span("Jordan Lake a", "firm")]}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("is_form", [True, False])
 def test_the_keys_visit_decided_disputes_and_outvoted_names(site, new_page, is_form):
     answers = [[span("Jordan Lake", label), span("kite", label)] for label in LABELS]
@@ -263,7 +263,7 @@ def test_the_keys_visit_decided_disputes_and_outvoted_names(site, new_page, is_f
     assert decide(page, team) == ({"names": label} if is_form else label)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_spot_check_counts_only_those_who_gave_the_same_edges(site, new_page):
     team = team_with(site, [[span("Jordan Lake", "person")], [span("sent Jordan Lake", "person")]], is_form=False)
     team.call("lead", "PUT", f"{team.path}/spot-checks/share", {"share": 1})
@@ -274,7 +274,7 @@ def test_a_spot_check_counts_only_those_who_gave_the_same_edges(site, new_page):
     assert [name.locator(".dots i").count() for name in page.locator(".span-name").all()] == [1, 1]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_note_typed_without_its_key_takes_no_proposal(site, new_page):
     page = review(new_page, team_with(site, THREE_LABELS, is_form=False))
     page.keyboard.type("bad call, a bad call")
@@ -284,7 +284,7 @@ def test_a_note_typed_without_its_key_takes_no_proposal(site, new_page):
     expect(page.locator(".span-dispute")).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_help_explains_the_dots_and_own_decisions_quote_the_words(site, new_page):
     team = FormTeam(site, [NAMES | {"title": "Mark the names."}], [{"text": TEXT}])
     team.vote(*({"names": own} for own in THREE_LABELS))

@@ -79,7 +79,7 @@ def test_replies_are_ranked_as_they_are_shown(site, new_page):
     assert answers(team) == [answer | {"order": [[d], [b], sorted([a, c])]}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_pictures_and_recordings_are_ranked_by_touch_and_played(site, new_page):
     team = EmptyForm(site, [
         {"name": "looks", "kind": "ranking", "options": ["old", "new", "best"]},
@@ -150,7 +150,7 @@ def test_relations_and_groups_follow_their_spans(site, new_page):
         "capital": [None, None, "yes", None, None], "friends": "no"}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_relations_follow_segments_that_are_joined_and_nudged(site, new_page):
     questions = [{"name": "turns", "kind": "segments"}, {"name": "replies", "kind": "relations"}]
     team = FormTeam(site, questions, [], fields_of(audio="audio"))
@@ -192,7 +192,7 @@ def test_a_large_tree_and_the_turns_of_a_chat_take_keys(site, new_page):
                               "urgent": 1, "threads": [link(0, 2)]}]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_sole_label_marks_at_once_and_nested_spans_get_brackets(site, new_page):
     team = FormTeam(site, [
         {"name": "names", "kind": "span", "labels": ["person"]},
@@ -209,7 +209,7 @@ def test_a_sole_label_marks_at_once_and_nested_spans_get_brackets(site, new_page
     check_look(page, "nested")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_tree_of_leaves_only_opens_its_branches(site, new_page):
     team = FormTeam(site, [choice("topic", labels=["Pets/Cats", "Pets/Dogs"], match="path", leaves=True), choice("ok")])
     page = open_form(new_page(site.base), "ann", team.id)
@@ -231,7 +231,7 @@ def test_an_expert_is_told_of_a_cycle_and_sees_each_answer_once(site, new_page):
     expect(page.locator(".proposal .voters")).to_have_text(["ann", "bob", "cy"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_expert_sees_undecided_pairs_and_votes_between_the_decided_spans(site, new_page):
     team = FormTeam(site, [
         {"name": "order", "kind": "ranking", "options": "replies", "ties": False},

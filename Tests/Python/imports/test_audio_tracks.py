@@ -52,7 +52,7 @@ def test_the_track_applies_to_an_archive(site, video, query, end):
     assert ends(site, project.root) == [end]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_page_offers_the_tracks(site, video, new_page):
     project, page = Project(site), new_page(site.base)
     log_in(page, "lead", f"/projects/{project.id}/sources")

@@ -175,7 +175,7 @@ SLOW_FORMATS = ["arrow", "csv", "jsonl", "nemo", "common-voice", "kaldi", "ljspe
 @pytest.mark.parametrize(
     "format",
     ["parquet", "mds", "webdataset", "nemo-tarred", "lhotse-shar"]
-    + [pytest.param(name, marks=pytest.mark.slow) for name in SLOW_FORMATS],
+    + [pytest.param(name, marks=pytest.mark.slow(release=True)) for name in SLOW_FORMATS],
 )
 def test_an_export_of_transcripts_comes_back(site, transcribed, tmp_path, format):
     out = transcribed.export(format, tmp_path / ("out.zip" if format in ("webdataset", "csv") else "out"))
@@ -187,7 +187,7 @@ def test_an_export_of_transcripts_comes_back(site, transcribed, tmp_path, format
     assert project.examples() == [(0.5, quoted, "train"), *EXAMPLES[1:]]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("kind", ["transcription", "classification", "multilabel", "rating"])
 @pytest.mark.parametrize("format", ["parquet", "arrow", "mds", "csv", "jsonl", "webdataset", "nemo", "lhotse-shar"])
 def test_awkward_answers_come_back(site, speech_projects, tmp_path, kind, format):

@@ -76,7 +76,7 @@ def test_an_export_proposes_its_project_and_accounts_for_the_other_question(site
     assert [task["consensus"]["label"] for task in tasks_of(site, project_of(site, start))] == ["food", "staff"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_table_of_votes_settles_by_the_majority_of_all_its_answers(site, start):
     votes = [["Hm.", f"voter{index}", label] for index, label in enumerate(["no", "no", "yes", "yes", "yes"])]
     drop(start, table("votes.csv", [["text", "annotator", "label"], *votes]))
@@ -114,7 +114,7 @@ def test_a_transcript_dropped_with_its_recording_is_suggested(site, start):
     expect(start.locator("#answer textarea")).to_have_value("Four, seven.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_transcript_says_that_it_waits_until_its_recording_arrives(site, start):
     project = site.create_project("Waiting")
     start.goto(f"/projects/{project['id']}/sources")
@@ -127,7 +127,7 @@ def test_a_transcript_says_that_it_waits_until_its_recording_arrives(site, start
     assert [round(task["chunk"]["start"], 1) for task in tasks_of(site, project)] == [0, 1.3]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_corpus_is_downloaded_with_its_splits_and_without_tags(site, start):
     archive = io.BytesIO()
     with zipfile.ZipFile(archive, "w") as corpus:
@@ -182,7 +182,7 @@ def describe(page):
         page.locator(f"input[name={name}]").fill(value)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("is_new", [True, False])
 def test_an_archive_gets_what_the_form_says(site, start, is_new):
     archive = file("talks.zip", zipped({"talk.wav": talk()["buffer"], "talk.srt": CAPTIONS}))
@@ -206,7 +206,7 @@ def test_an_archive_gets_what_the_form_says(site, start, is_new):
     assert sources_of(site, project)["talk.wav"].items() >= (DETAILS | {"channels": "split"}).items()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_tables_and_uploaded_archives_get_their_details(site, start):
     project = site.create_project("Lines", kind="classification", labels=["a", "b"])
     start.goto(f"/projects/{project['id']}/sources")
@@ -230,7 +230,7 @@ def french(name):
     return file(name, json.dumps({"language": "fr", "segments": [{"id": 0, "start": 0, "end": 2, "text": " Quatre."}]}))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_one_transcript_of_any_name_gives_one_recording_its_language(site, start):
     drop(start, talk(), talk("other.wav"), file("captions.srt", CAPTIONS), file("talk.en.srt", CAPTIONS))
     expect(start.locator("#notice")).to_contain_text("No recording is named like captions.srt.")
@@ -241,7 +241,7 @@ def test_one_transcript_of_any_name_gives_one_recording_its_language(site, start
     expect(start.locator("#outcome")).not_to_contain_text(re.compile("draft|prediction|--"))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_refused_language_and_hidden_suggestions_have_a_way_out(site, start):
     project = site.create_project("Ways out")
     start.set_viewport_size({"width": 360, "height": 800})

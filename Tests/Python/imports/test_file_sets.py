@@ -102,7 +102,7 @@ def a_terabyte_in_a_tar() -> bytes:
         ("twice.tar", lambda: tarred({"a.wav": b"", "./a.wav": b""}), "twice"),
         ("large.tar.gz", a_terabyte_in_a_tar, "expands to more than 256 MiB"),
         ("nested.zip", lambda: zipped({"inner.tar.gz": a_terabyte_in_a_tar()}), "expands to more than 256 MiB"),
-        pytest.param("zeros.zip", zeros_in_a_zip, "expands to more than 256 MiB", marks=pytest.mark.slow),
+        pytest.param("zeros.zip", zeros_in_a_zip, "expands to more than 256 MiB", marks=pytest.mark.slow(release=True)),
         ("cut.zip", lambda: zipped(CORPUS)[:3000], "cannot be unpacked"),
         ("empty.zip", lambda: zipped({".hidden": b""}), "nothing to import"),
     ],
@@ -125,7 +125,7 @@ def test_damaged_archives_are_read_or_refused(site, tmp_path):
         assert done.returncode in (0, 2), f"seed {seed}: {done.stderr}"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_prefix_in_s3_is_imported_only_from_where_the_operator_allows(storage, tmp_path):
     objects = {f"shared/corpus/{name}": content for name, content in CORPUS.items()}
     objects |= {"shared/corpus.zip": zipped(CORPUS), "shared-not/a.wav": clip(0.6)}

@@ -57,7 +57,8 @@ def test_overlong_column_names_are_refused(site, root):
 
 
 def test_a_preview_reads_a_workbook(site, root):
-    shown = preview(site, root, "people.xlsx", (REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx").read_bytes())
+    workbook = REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx"
+    shown = preview(site, root, "people.xlsx", workbook.read_bytes())
     assert [len(row) for row in shown["rows"]] == [len(shown["columns"])] * 3 and all(shown["columns"])
 
 

@@ -187,7 +187,7 @@ def test_other_columns_stay_with_their_item(site, new_page, tmp_path):
         assert "the other columns of the imported table" in (tmp_path / format / "README.md").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_page_takes_the_output_of_predict_for_predictions(site, reviews, new_page, tmp_path):
     table = tmp_path / "predictions.jsonl"
     row = {"id": "r1", "source": "a.csv", "source_sha256": "ab" * 32, "text": "Dull.", "model": "m", "label": "bad"}
@@ -247,7 +247,7 @@ def open_agreement(page):
     page.get_by_role("link", name="Quality").and_(page.locator("[href$='/quality']")).click()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_page):
     project = site.create_project(
         "Suggested", kind="classification", labels=["good", "bad"], policy="1/1",
@@ -282,7 +282,7 @@ def test_a_model_suggests_and_its_confident_predictions_become_labels(site, new_
     assert [task["state"] for task in tasks_of(site, project)].count("open") == 19
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_gold_is_told_and_who_gets_it_wrong_is_paused_and_let_go_on(site, new_page):
     gold = {"rate": 1, "feedback": True, "min_accuracy": 0.5, "min_answers": 2}
     project = site.create_project("Gold", kind="classification", labels=["good", "bad"], policy="1/1", gold=gold)

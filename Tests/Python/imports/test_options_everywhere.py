@@ -69,7 +69,7 @@ def test_every_option_of_export_reaches_the_api(api):
 
 
 def test_the_api_chooses_a_sheet(site, project):
-    workbook = (REPOSITORY / "Tests/TableIOTests/Fixtures/people.xlsx").read_bytes()
+    workbook = (REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx").read_bytes()
     send(site, project, "people.xlsx", workbook, sheet="Old", text_column="name")
     assert set(texts(site, project)) == {"nobody"}
 

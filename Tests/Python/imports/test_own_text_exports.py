@@ -20,7 +20,7 @@ SETTINGS = {
 KEPT = ("text", "a", "b", "label", "labels", "rating", "spans", "group")
 QUICK = list(zip(SETTINGS, ["csv", "parquet", "jsonl", "conll", "csv"], strict=True))
 OTHERS = [(kind, format) for kind in SETTINGS for format in ("jsonl", "parquet", "csv", "arrow")]
-CASES = QUICK + [pytest.param(*case, marks=pytest.mark.slow) for case in OTHERS if case not in QUICK]
+CASES = QUICK + [pytest.param(*case, marks=pytest.mark.slow(release=True)) for case in OTHERS if case not in QUICK]
 
 
 class Copy:

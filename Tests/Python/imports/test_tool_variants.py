@@ -140,7 +140,7 @@ def test_cleaning_keeps_every_answer(tmp_path, name, rows):
     assert pyarrow.parquet.read_metadata(tmp_path / "clean" / "train.parquet").num_rows == rows
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_job_in_parts_finds_the_same_leak(tmp_path):
     tasks = pandas.DataFrame(json.loads(label_studio()))
     checks, _ = measure_both_ways(tmp_path, {"train": tasks, "test": tasks.assign(id=tasks.id + 4)}, "--label", "mood",

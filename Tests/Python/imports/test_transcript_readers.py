@@ -153,7 +153,7 @@ def test_an_uploaded_transcript_is_imported_or_named(site):
 
 
 @pytest.mark.parametrize(("subject", "texts"), [
-    ("predictions", talk.drafts), pytest.param("annotations", talk.labels, marks=pytest.mark.slow)])
+    ("predictions", talk.drafts), pytest.param("annotations", talk.labels, marks=pytest.mark.slow(release=True))])
 def test_an_overlong_segment_leaves_its_neighbours(site, tmp_path, subject, texts):
     project = talk.talk_project(site, {"min": 6, "max": 12, "pause": 0.2}, recording=None)
     import_file(site, project, write_folder(tmp_path, {"talk.wav": bursts(37)}) / "talk.wav", "--whole")

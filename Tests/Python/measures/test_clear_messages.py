@@ -8,6 +8,7 @@ import pytest
 
 from support.lifecycle import quorum
 from support.measure import measure, run, write
+from support.program import require_service
 from support.python_package import quorum_data
 from support.settings import orders, outcome, settings_file
 
@@ -26,6 +27,7 @@ def data(tmp_path):
     ("label: a\ndescription: Orders: 2024", "a colon is out of place"),
 ])
 def test_every_yaml_file_explains_its_syntax_errors_alike(tmp_path, data, text, message):
+    require_service()
     settings = settings_file(tmp_path, text)
     server = quorum("serve", "--config", settings, "--print-config")
     for done in (run(data, "--settings", settings, expect=(2,)), server):

@@ -45,7 +45,7 @@ def test_every_search_has_a_case():
     assert searches() == set(CASES)
 
 
-@pytest.mark.parametrize("size", ["quick", pytest.param("large", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("size", ["quick", pytest.param("large", marks=pytest.mark.slow(release=True))])
 @pytest.mark.parametrize("check", CASES)
 def test_a_fault_in_the_last_rows_is_found_or_the_headline_names_the_limit(tmp_path, check, size):
     planted = CASES[check].plant(getattr(CASES[check], size), tmp_path)

@@ -86,7 +86,7 @@ def test_a_table_of_only_empty_rows_is_refused(tmp_path):
     assert "there are no rows" in run(tmp_path / "data.csv", expect=(2,)).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_in_parts_as_on_one_machine(tmp_path):
     rows = table().drop(columns="split")
     splits = {"train": with_empty_rows(rows[:45], 3, 30, 45), "test": with_empty_rows(rows[45:], 50, 60)}

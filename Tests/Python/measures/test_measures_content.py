@@ -190,7 +190,7 @@ def test_identifiers_without_check_digits_are_never_put_down_to_chance(tmp_path,
     assert "by their form alone" in summary and "chance" not in summary
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_long_list_of_numbers_takes_no_longer_a_number(tmp_path):
     def cells(count):
         return [" ".join(["1234567890123a", "12"] * count), "4" * 5 * count, " ".join(["123"] * 2 * count),

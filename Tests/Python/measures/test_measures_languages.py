@@ -91,7 +91,7 @@ def test_what_is_no_text_between_words_changes_nothing(tmp_path, mark, tag):
     assert by_tag(languages(path)) == {tag: 1}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("shift", range(4))
 def test_of_long_texts_the_start_counts(tmp_path, shift):
     """Wherever the five hundredth byte falls in a character."""

@@ -29,7 +29,7 @@ def report(table, tmp_path_factory):
     return measure(path, "--label", "label", "--checks", "leakage.target,pairs.correlation,stats.columns")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_samples_are_named_and_close_to_all_rows(report, table):
     target = values(report, "leakage.target")
     assert (target["rows"], target["of_rows"]) == (100_000, ROWS)
@@ -70,7 +70,7 @@ def test_columns_of_other_types_with_the_same_numbers_are_identical(tmp_path):
     assert ["g", "h"] in found["recoded"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_time_grows_with_the_columns_and_no_faster(tmp_path):
     generator = numpy.random.default_rng(3)
 

@@ -98,7 +98,7 @@ def test_memory_stays_below_the_bound(tmp_path):
     assert sizes[1][0] < 256_000_000 and sizes[1][1] > 300_000_000
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("limit, may_refuse", [("256MB", True), ("768MB", False)])
 def test_every_check_of_many_texts_under_a_small_limit(limit, may_refuse, tmp_path):
     schema = REPOSITORY / "Benchmarks/schemas/texts.yaml"
@@ -114,7 +114,7 @@ def test_every_check_of_many_texts_under_a_small_limit(limit, may_refuse, tmp_pa
     assert reports[0] == reports[1]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_limit_under_which_a_check_only_pages_is_refused(tmp_path):
     path = tmp_path / "data.parquet"
     numbers = numpy.random.default_rng(1).integers(1 << 60, size=20_000_000)

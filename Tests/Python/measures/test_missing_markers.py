@@ -52,7 +52,7 @@ def test_one_marker_among_numbers_changes_no_finding(tmp_path, spell):
     assert (verdict, len(findings)) == ("warn", len(MARKERS))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("marker", MARKERS)
 def test_one_marker_changes_no_finding_of_a_default_report(tmp_path, marker):
     def report(cell):

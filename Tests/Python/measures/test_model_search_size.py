@@ -74,8 +74,8 @@ def with_wrong_last_labels(table: pandas.DataFrame, count: int) -> pandas.DataFr
 
 @pytest.mark.parametrize(("generate", "rows", "classes"), [
     (readings, 20_000, 2), (readings, 14_000, 12), (topics, 52_000, 4),
-    pytest.param(readings, 200_000, 2, marks=pytest.mark.slow),
-    pytest.param(topics, 200_000, 4, marks=pytest.mark.slow),
+    pytest.param(readings, 200_000, 2, marks=pytest.mark.slow(release=True)),
+    pytest.param(topics, 200_000, 4, marks=pytest.mark.slow(release=True)),
 ])
 def test_wrong_labels_are_found_beyond_the_training_sample(check, generate, rows, classes):
     table = generate(rows, classes)
@@ -128,7 +128,7 @@ def test_wrong_labels_are_new_against_a_baseline_that_skipped_the_check(tmp_path
 
 # Paraphrases
 
-@pytest.mark.parametrize("rows", [6000, pytest.param(210_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("rows", [6000, pytest.param(210_000, marks=pytest.mark.slow(release=True))])
 def test_paraphrases_are_found_in_the_last_rows(check, rows):
     train, test = sentences(rows, words=40), sentences(200, 1, words=40)
     train += [reworded(text) for text in test[:30] + train[:200]]
@@ -215,7 +215,7 @@ def shifted_stretch(check) -> dict:
     return stretch
 
 
-@pytest.mark.parametrize("rows", [20_000, pytest.param(200_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("rows", [20_000, pytest.param(200_000, marks=pytest.mark.slow(release=True))])
 @pytest.mark.parametrize("generate", [readings, amounts, checkered, topics, answers])
 def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
     table, last = generate(rows), range(rows - 300, rows)

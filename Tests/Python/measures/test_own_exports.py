@@ -9,7 +9,7 @@ from support.gate import Project, sentence
 from support.program import quorum_binary
 from support.text_projects import exported
 
-SLOW_FORMATS = [pytest.param(format, marks=pytest.mark.slow) for format in ("jsonl", "arrow", "sklearn")]
+SLOW_FORMATS = [pytest.param(format, marks=pytest.mark.slow(release=True)) for format in ("jsonl", "arrow", "sklearn")]
 
 
 @pytest.fixture(scope="module")

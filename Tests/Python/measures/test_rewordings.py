@@ -124,7 +124,7 @@ def test_vectors_find_pairs_without_common_words(check, offset):
         assert example["similarity"] == pytest.approx(unit[example["row"]] @ unit[200 + example["row"]], abs=0.001)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_approximate_search_finds_planted_pairs(check):
     dice = numpy.random.default_rng(2)
     vectors = dice.normal(size=(51_000, 64))

@@ -16,7 +16,7 @@ LOWERED = {"leakage.exact_overlap": {"max_comparisons": 10}}
 
 @pytest.mark.parametrize("check", [
     "integrity.outliers", "integrity.values", "leakage.oversampling", "leakage.parts",
-    pytest.param("integrity.series", marks=pytest.mark.slow)])
+    pytest.param("integrity.series", marks=pytest.mark.slow(release=True))])
 def test_a_job_finds_a_fault_in_the_last_rows_as_one_machine_does(tmp_path, check):
     planted = CASES[check].plant(CASES[check].quick, tmp_path)
     checks, _ = measure_both_ways(tmp_path, planted.splits, "--checks", check, parts=2, buckets=2)

@@ -51,7 +51,7 @@ def test_data_that_was_oversampled_and_then_split_fails(tmp_path, kind):
     assert failures(report) == ["leakage.exact_overlap"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @each_kind
 def test_order_identifiers_empty_rows_and_formats_change_no_count(tmp_path, kind):
     train, test = examples(kind, 60, 1), examples(kind, 30, 2)
@@ -90,9 +90,9 @@ def test_what_cleaning_writes_passes_and_loads_as_the_input_did(tmp_path, kind):
     assert not any(counts(measure(tmp_path / "parquet", *OVERLAP)).values())
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("kind", [
-    pytest.param(kind, marks=[] if kind in ("preference", "multi-label") else [pytest.mark.slow])
+    pytest.param(kind, marks=[] if kind in ("preference", "multi-label") else [pytest.mark.slow(release=True)])
     for kind in ("preference", "multi-label", "documents", "pairs", "tokens")
 ])
 def test_in_parts_as_on_one_machine(tmp_path, kind):

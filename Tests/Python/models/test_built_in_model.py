@@ -159,7 +159,7 @@ def test_training_that_a_dead_worker_held_is_taken_up_again(sqlite_team):
     assert int(desk.trained()["model"].removeprefix("built-in@")) > 8
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_embeddings_are_computed_once_and_erased_with_their_tasks(sqlite_team):
     rows = tickets(200)
     for number, ticket in enumerate(rows):

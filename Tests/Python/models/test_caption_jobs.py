@@ -41,7 +41,7 @@ def test_files_get_captions_under_their_own_names_and_are_deleted(tmp_path):
         wait_for(lambda: not voice.call("GET", "captions")["captions"], "the captions to expire")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_latest_captions_of_a_video_get_its_name(tmp_path):
     tiny_whisper()
     with deployment(tmp_path, "sqlite") as service:

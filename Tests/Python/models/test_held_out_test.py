@@ -79,7 +79,7 @@ def test_error_rates_equal_those_of_captions_and_before_has_the_glossary(tmp_pat
         assert (result["errors_before"], result["base_had_glossary"]) == (6, False)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_error_rates_of_whisper_tiny_equal_those_of_its_captions(tmp_path):
     tiny_whisper()
     # Whisper gets names wrong, and writes numbers as digits.

@@ -165,7 +165,7 @@ def test_one_click_downloads_whisper_and_its_drafts_reach_the_desk(tmp_path, hub
     wait_for(lambda: not is_whisper(child), "Whisper to end with the server")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_whisper_starts_again_after_a_crash_and_ends_when_idle(tmp_path, weights):
     with running_site(tmp_path / "data", [], {"QUORUM_PYTHON": sys.executable}) as site:
         project = site.create_project("Announcements", chunking=ONE_SENTENCE_A_CHUNK)
@@ -202,7 +202,7 @@ print(json.dumps(results))
 """
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_speech_with_more_tokens_than_fit_is_transcribed_to_its_end(tmp_path, weights):
     """Devanagari fills the real limit within 18 seconds. A lower one lets the small English model meet it too."""
     (tmp_path / "talk.wav").write_bytes(recording(list(SENTENCES)[:5], seed=1))
@@ -268,7 +268,7 @@ def test_only_configured_folders_with_safetensors_are_offered(tmp_path, bare_pyt
         assert 'no model "tuned"' in model.run()["problem"]["detail"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_folder_captions_a_recording_and_none_of_its_code_runs(tmp_path, weights):
     folder, marker = shutil.copytree(weights, tmp_path / "tuned"), tmp_path / "ran"
 
@@ -292,7 +292,7 @@ def test_a_folder_captions_a_recording_and_none_of_its_code_runs(tmp_path, weigh
     assert [words_of(text)[-1] for *_, text in cues] == ["key", "conference", "search"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_whisper_times_a_typed_transcript_on_request(tmp_path, weights):
     audio, sentences = recording(list(SENTENCES)[:4], seed=1), list(SENTENCES.values())[:4]
     environment = {"QUORUM_PYTHON": sys.executable, "QUORUM_WHISPER_MODELS": str(weights)}

@@ -52,7 +52,7 @@ def words_of(text: str) -> list[str]:
     return re.findall(r"[\w']+", text.lower())
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_audio_beyond_thirty_seconds_keeps_its_times(whisper):
     speech, rate = soundfile.read(io.BytesIO(recording(["conf-leaderhasleft"], seed=1)))
     flac = io.BytesIO()

@@ -280,7 +280,7 @@ def test_a_connected_model_goes_around_the_wheel(site, export):
     assert project.counts() == ("tiny@2", 0, 0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("site", ["sqlite"], indirect=True)
 def test_the_model_page_leads_to_the_export_and_the_webhook(site, new_page):
     project = two_rounds(site)

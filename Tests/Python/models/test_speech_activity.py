@@ -56,7 +56,7 @@ def test_a_projects_run_counts_what_it_did_not_send(tmp_path, database):
         assert model.run()["tasks"] == 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_runs_and_exports_read_the_pauses_from_remote_storage(storage, tmp_path):
     audio, starts = paused_speech(1, 3, 2, music=5)
     environment = storage.environment | {"QUORUM_PRIVATE_MODELS": "1"}

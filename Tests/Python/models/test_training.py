@@ -148,7 +148,7 @@ def test_trainings_take_turns_hold_nothing_up_and_end_with_an_erasure(tmp_path, 
         assert has_ended(trainer)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_training_resumes_after_a_kill_and_a_restart_until_it_is_cancelled(tmp_path, toy):
     with deployment(tmp_path, "sqlite", **toy) as service:
         voice = Voice(service)
@@ -173,7 +173,7 @@ def test_a_training_resumes_after_a_kill_and_a_restart_until_it_is_cancelled(tmp
         assert_nothing_is_left(voice)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_lack_of_space_or_memory_is_said(tmp_path, toy):
     with SmallDisk(tmp_path / "disk", "400m") as disk, deployment(disk.place, "sqlite", **toy) as service:
         voice = Voice(service)
@@ -193,7 +193,7 @@ def test_a_lack_of_space_or_memory_is_said(tmp_path, toy):
         assert voice.call("GET", "training-plan")["clips"] == len(SENTENCES)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_leaked_speech_stops_the_training_or_is_not_scored_and_the_model_works_from_s3(tmp_path, toy, storage):
     keys = [*SENTENCES, "agent-pass"]
     with deployment(tmp_path, "postgres", storage, **toy) as service:
@@ -210,7 +210,7 @@ def test_leaked_speech_stops_the_training_or_is_not_scored_and_the_model_works_f
         assert_nothing_is_left(voice)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_one_recording_in_a_form_is_enough_and_its_model_makes_suggestions(tmp_path, toy):
     form = {
         "fields": [{"name": "audio", "type": "audio"}],
@@ -251,7 +251,7 @@ def announcements() -> list[tuple[bytes, str]]:
         for seed, keys in enumerate(clips) if keys]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_twenty_minutes_of_one_voice_make_whisper_tiny_clearly_better(tmp_path):
     tiny_whisper()
     with deployment(tmp_path, "sqlite") as service:

@@ -7,7 +7,7 @@ import pytest
 from support.python_package import quorum_data  # noqa: F401
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_resuming_within_an_epoch_keeps_the_order_of_the_examples(tmp_path):
     import torch
     from transformers import TrainingArguments

@@ -214,7 +214,7 @@ def speech(names: list[str]) -> numpy.ndarray:
     return resample_poly(samples, RATE, rate).astype("float32")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_music_and_noise_get_no_words_and_speech_over_music_does(scripts, tiny):
     rumble = lfilter([1], [1, -0.95], hiss(9)).astype("float32")
     for sound in (tune([0, 4, 7, 12], 25), tune([9, 7, 5, 4, 2], 12), tune([0, 3, 5], 3), 10 * hiss(8), rumble):
@@ -225,7 +225,7 @@ def test_music_and_noise_get_no_words_and_speech_over_music_does(scripts, tiny):
     assert scripts.model.text_of(tiny.transcribe(mixed, "en", GLOSSARY)) == SENTENCES["conf-leaderhasleft"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_real_alignment_tells_spoken_repeats_from_a_loop(scripts, tiny):
     sentence = SENTENCES["conf-leaderhasleft"]
     [repeated] = tiny.transcribe(speech(["conf-leaderhasleft"] * 4), "en", None)

@@ -46,7 +46,7 @@ def test_a_wrong_language_is_reported_and_can_be_corrected(tmp_path, database):
         assert "votre" in french["suggestion"] and "Digium" in english["suggestion"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_predict_warns_of_a_wrong_language_also_when_it_continues(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_PYTHON", sys.executable)
     command = [quorum_binary(), "predict", FRENCH, "--model", MODEL, "--language=en", "--out", tmp_path / "a.jsonl"]

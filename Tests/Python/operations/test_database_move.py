@@ -165,7 +165,7 @@ def assert_work_goes_on(lead: Client, annotator: Client, root: str, label: str) 
 
 
 @pytest.mark.parametrize(
-    "schema", [22, *(pytest.param(schema, marks=pytest.mark.slow) for schema in (44, 63, 81)), 90])
+    "schema", [22, *(pytest.param(schema, marks=pytest.mark.slow(release=True)) for schema in (44, 63, 81)), 90])
 def test_a_data_folder_of_a_release_moves(tmp_path, blank_postgres, schema):
     session, token = (hashlib.sha256(secret).hexdigest() for secret in (b"old-session", b"quorum_old"))
     with Receiver() as receiver:

@@ -208,7 +208,7 @@ def test_the_guard_against_private_addresses_holds_behind_a_proxy(tls_model, tmp
                 assert proxy.requests == [("CONNECT", HOST)] and tls_model.names == [HOST]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_server_and_its_jobs_reach_the_storage(storage, tmp_path):
     with ForwardProxy(storage.endpoint, credentials="ann:secret") as proxy:
         variables = storage.environment | {

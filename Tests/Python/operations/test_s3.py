@@ -42,7 +42,7 @@ def worker(service):
     assert process.wait(timeout=PATIENCE_SECONDS) == 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_large_file_arrives_in_parts_and_is_erased(service):
     """More than a part of 16 MiB, by tus and at once; nobody works on it."""
     root = service.project("Large")

@@ -100,7 +100,7 @@ def test_a_project_that_is_too_small_for_the_built_in_model_says_so(sqlite_team,
     expect(page.locator("h1")).to_contain_text(f"Add at least {100 - 60 + desk.sample['tasks']} more.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(600), model=None)
     desk.call("PUT", "sample", {})
@@ -121,7 +121,7 @@ def test_a_newer_model_is_vouched_for_in_arabic_on_a_phone(sqlite_team, new_page
     assert desk.call("GET", "offers")["offers"][0]["is_declared"] and faults_of(page) == []
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_empty_project_is_told_to_add_tasks(site, new_page):
     project = site.create_project("Empty", kind="classification", labels=["a", "b"])
     page = new_page(site.base, viewport=NARROW)

@@ -42,7 +42,7 @@ def choose_more(page, name: str) -> None:
     page.locator("#actions .menu").get_by_role("button", name=name).click()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site, speech_project, new_page):
     page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested")
     expect(page.get_by_role("heading", name="2 words need your decision.")).to_be_visible()
@@ -109,7 +109,7 @@ def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new
     assert [task["state"] for task in speech_project.tasks()[:3]] == ["settled", "open", "discarded"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab"})
@@ -162,7 +162,7 @@ def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, 
     expect(page.get_by_text("That task is not waiting for your decision.")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_decision_without_a_server_is_reported_and_keeps_its_row(site, new_page):
     project = Project.create(site.lead)
     texts = ["first text", "second text", "third text"]
@@ -188,7 +188,7 @@ def test_a_decision_without_a_server_is_reported_and_keeps_its_row(site, new_pag
     expect(unsaved).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_undone_transcript_opens_at_its_last_word_or_at_the_whole_answers(site, speech_project, new_page):
     task = speech_project.tasks()[-1]
     page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested&task={task['id']}")
@@ -286,7 +286,7 @@ def test_a_second_expert_learns_that_there_is_a_decision_but_not_which(site, new
     expect(task_text(page, "first text")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
     project = Project.create(site.lead, labels=list("abcdefghijklmnopqrstuvwxyz"))
     project.import_answers({"Which letter?": "ab"})

@@ -146,7 +146,7 @@ def test_draft_survives_a_reload_and_an_answer_an_outage(site, spoken, new_page)
     expect(page.locator("#counter")).to_have_text("1 answer today")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_skipping_brings_another_task(site, new_page):
     # A project of its own: who has a page open holds tasks, and others have to find one.
     spoken = site.create_project("Skipped digits")
@@ -176,7 +176,7 @@ def test_labels_are_chosen_by_number_keys_until_all_is_done(site, new_page):
     expect(page.get_by_role("heading", name="All done")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_lead_takes_recordings_to_a_frozen_version(site, new_page):
     page = new_page(site.base)
     page.expected.append("422")

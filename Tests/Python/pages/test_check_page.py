@@ -255,7 +255,7 @@ def test_a_check_that_passes_says_what_it_found(site, new_page):
     expect(page.locator("#report")).to_contain_text("Other wrong labels are not found")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     page = new_page(site.base)
     page.expected += ["422"]

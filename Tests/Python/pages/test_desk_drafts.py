@@ -127,7 +127,7 @@ def test_underlines_follow_edits_and_the_key_visits_them(site, new_page):
     expect(field).to_have_accessible_description("")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_underlines_survive_a_reload_a_lost_connection_and_undo(site, new_page):
     page = open_desk(site, functools.partial(new_page, is_fresh=True), DRAFT, tasks=4)
     page.expected.append("ERR_INTERNET_DISCONNECTED")
@@ -161,7 +161,7 @@ def ink(page, selector: str) -> numpy.ndarray:
     return numpy.asarray(Image.open(io.BytesIO(page.locator("#transcript").screenshot())).convert("L"), dtype=int)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_underlined_copy_covers_the_text_in_every_script_width_and_scroll_position(site, new_page):
     draft = "office? waffle, Wave? Type لم أستلم? الطلب 4100 حتى? الآن 今天?天气很好 नमस्ते? " + "very-long-" * 9 + "end?"
     page = open_desk(site, new_page, draft, locale="ar", device_scale_factor=1.25)
@@ -178,7 +178,7 @@ def test_the_underlined_copy_covers_the_text_in_every_script_width_and_scroll_po
         assert (abs(text - copy) > 128).sum() < 0.01 * (text < 128).sum(), (window, scrolls)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize(
     ("settings", "prediction", "shown"),
     [

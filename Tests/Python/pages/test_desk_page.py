@@ -62,7 +62,7 @@ def test_six_quick_choices_count_six_on_a_slow_connection(site, new_page):
     assert team.votes() == [["cat"], ["dog"]] * 3
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_many_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
     count = quick_or_whole(16, 50)
     team = spoken_team(site, "ada", count)
@@ -121,7 +121,7 @@ def test_unsent_answers_survive_an_expired_session_and_are_sent_once_by_two_tabs
     assert team.votes() == [["dog"], [], [], []]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_several_requests_that_find_the_session_expired_lead_to_the_login_page(site, new_page):
     team = Team(site, ["ada"], tasks=4)
     page = open_desk(new_page, team, "ada")
@@ -241,7 +241,7 @@ def test_the_list_leads_to_a_returned_answer_and_then_says_done(site, new_page):
     assert team.votes() == [["dog"]]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_what_was_typed_follows_a_moved_cut(site, new_page):
     team = spoken_team(site, "ada", 3)
     page = open_desk(new_page, team, "ada")
@@ -255,7 +255,7 @@ def test_what_was_typed_follows_a_moved_cut(site, new_page):
     expect(page.get_by_label("What do you hear?")).to_have_value("one and")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_lead_sends_an_answer_back_from_the_task_and_sees_its_record(site, new_page):
     team = Team(site, ["ada"], tasks=1)
     served = team.answer("ada", "cat")
@@ -294,7 +294,7 @@ def test_an_answer_on_which_the_server_keeps_failing_holds_up_only_its_own_task(
     assert team.votes() == [["dog"], ["cat"], ["dog"]]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_logging_out_without_a_connection_says_that_it_failed(site, new_page):
     page = open_desk(new_page, Team(site, ["ada"], tasks=1), "ada")
     page.expected += [OFFLINE, "401"]
@@ -307,7 +307,7 @@ def test_logging_out_without_a_connection_says_that_it_failed(site, new_page):
     page.wait_for_url("**/login*")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_key_hint_of_the_guidelines_keeps_its_distance_in_arabic(site, new_page):
     team = Team(site, ["ada"], tasks=1, guidelines="Read it twice.")
     page = new_page(site.base, locale="ar")

@@ -29,7 +29,7 @@ def type_size(page) -> float:
     return page.locator(".passage .said").evaluate("(text) => parseFloat(getComputedStyle(text).fontSize)")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_type_size_follows_length(site, new_page):
     project = text_project(site, "Lengths", ["Too late.", REVIEW[:300], REVIEW], **MOODS)
     page = open_desk(new_page(site.base), project, "ann")
@@ -41,7 +41,7 @@ def test_type_size_follows_length(site, new_page):
     assert sizes[0] > sizes[1] > sizes[2] >= 16
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_long_text_scrolls_while_its_choices_stay_in_view(site, new_page, kind):
     row = {"text": REVIEW * 3} | ({"a": REVIEW, "b": REVIEW} if kind == "pairwise" else {})
@@ -83,7 +83,7 @@ def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_th
     expect_wording()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_scale_has_words_at_its_ends(site, new_page):
     project = text_project(site, "Stars", ["Fine."], kind="rating")
     page = new_page(site.base)
@@ -109,7 +109,7 @@ def click_word(page, word: str) -> None:
     page.mouse.click(**point)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_picked_label_marks_many_spans_also_in_the_next_task(site, new_page):
     texts = ["Ada met Grace near Rome", "Alan wrote to Kurt"]
     project = text_project(site, "Names", texts, kind="span", labels=["person", "place"])

@@ -55,8 +55,8 @@ def test_ctrl_and_arrows_move_by_word_in_a_transcript(site, new_page, speech):
 
 @pytest.mark.parametrize("address, button", [
     ("settings#labels", "Rename cat"), ("people", "Invite"),
-    pytest.param("settings", "Copy", marks=pytest.mark.slow),
-    pytest.param("people#allocations", "Reserve", marks=pytest.mark.slow)])
+    pytest.param("settings", "Copy", marks=pytest.mark.slow(release=True)),
+    pytest.param("people#allocations", "Reserve", marks=pytest.mark.slow(release=True))])
 def test_no_number_of_escapes_closes_a_dialog_with_something_typed(site, new_page, address, button):
     project = text_project(site, f"Dialog of {address}", TEXTS, **PETS)
     page = new_page(site.base)

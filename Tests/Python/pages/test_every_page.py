@@ -176,7 +176,7 @@ def is_quick(scene: str, locale: str) -> bool:
 
 
 @pytest.mark.parametrize("scene, locale", [
-    pytest.param(scene, locale, marks=[] if is_quick(scene, locale) else [pytest.mark.slow])
+    pytest.param(scene, locale, marks=[] if is_quick(scene, locale) else [pytest.mark.slow(release=True)])
     for scene in SCENES for locale in VIEWS
 ])
 def test_page_has_no_faults(site, projects, new_page, scene, locale):

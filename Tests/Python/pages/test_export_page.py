@@ -59,7 +59,7 @@ def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(s
     assert project.call("GET", "versions/v2/diff?base=v1")["moved"]["count"] == promised
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_new_copy_that_would_move_a_test_row_can_be_discarded(site, new_page):
     first = rows(40)
     project = Project(site.lead, site.data).add_items(first).freeze()
@@ -151,7 +151,7 @@ def test_a_stopped_export_goes_on_when_its_problem_is_accepted(site, new_page):
     assert len(downloads) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_stopped_export_goes_on_with_the_repaired_version(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_page(site, new_page, project)
@@ -163,7 +163,7 @@ def test_a_stopped_export_goes_on_with_the_repaired_version(site, new_page):
     expect(export_row(page, "v2").get_by_role("cell").nth(3)).to_have_text("50")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_last_download_is_offered_only_until_a_label_changes(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(10))
     page = open_page(site, new_page, project)
@@ -181,7 +181,7 @@ def test_the_last_download_is_offered_only_until_a_label_changes(site, new_page)
     assert version_names(project) == ["v1"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_size_of_an_export_includes_its_recordings(site, new_page):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=False).freeze()
     project.export("jsonl")
@@ -194,7 +194,7 @@ def test_the_size_of_an_export_includes_its_recordings(site, new_page):
     assert shown == pytest.approx(download.value.path().stat().st_size, rel=0.05)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("reader", ["reviewer", "lead"])
 def test_a_reviewer_and_an_archived_project_offer_only_what_exists(site, new_page, reader):
     project = Project(site.lead, site.data).add_items(rows(10)).freeze()

@@ -49,7 +49,7 @@ def test_link_from_the_model_page_exports_the_passing_chats(site, graded, new_pa
     expect(page.locator("#headline")).to_contain_text("That is as many as in")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_pairs_need_a_condition_and_a_grader_sees_every_answer(site, graded, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{graded.path}/export")
@@ -76,7 +76,7 @@ def rare_passes(count: int) -> list[dict]:
         for n in range(count)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("rows, of_kept, of_version", [
     (telltale_replies(80), "v1 has warnings", "Do not train on v1"),
     (rare_passes(120), "This export of v1 is too small", "v1 is fit to train on"),

@@ -90,7 +90,7 @@ def test_a_recording_is_transcribed_and_downloaded_in_nine_clicks(newcomer):
     assert newcomer.clicks <= 9
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_table_is_labeled_and_downloaded_with_all_its_rows_and_columns_in_eight_clicks(newcomer):
     page = newcomer.page
     newcomer.choose(as_file("My reviews.csv", REVIEWS))
@@ -115,7 +115,7 @@ def start(site, new_page):
     return page
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("rows, kind", [
     ([["text", "rating"], ["One", "1"], ["Two", "3"], ["Three", "5"]], "Rating"),
     ([["text", "labels"], ["One", '["a", "b"]'], ["Two", "[]"]], "Multi-label"),
@@ -170,7 +170,7 @@ def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_t
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["policy"] == "2/3"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_somebody_alone_gets_a_skipped_task_back(site, start):
     rows = [["text", "label"], ["Hard", "a"], ["", "b"]]
     start.locator("input[type=file]").set_input_files(as_file("skipped.csv", rows))
@@ -182,7 +182,7 @@ def test_somebody_alone_gets_a_skipped_task_back(site, start):
     expect(start.locator(".passage:visible")).to_have_text("Hard")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_terms_of_a_page_are_explained(site, start):
     project = site.create_project("Words")
     start.goto(f"/projects/{project['id']}")

@@ -137,7 +137,7 @@ def test_keys_step_through_the_list_and_the_address_follows(site, new_page):
     assert [each["consensus"]["label"] for each in project.tasks()] == ["a"] * 3
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_long_list_is_paged_and_a_refresh_moves_nothing(site, new_page):
     project = contested(site, 1_050)
     tasks = [each["id"] for each in project.tasks()]

@@ -49,7 +49,7 @@ def test_a_person_can_ask_for_enter_after_a_choice(site, new_page):
     assert answers(site, project, 2) == ["10", "4"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_long_list_takes_digits_in_its_search_and_keeps_the_chosen_in_view(site, new_page):
     project = text_project(site, "Topics", TEXTS, kind="multilabel", labels=TOPICS)
     page = open_desk(new_page(site.base, viewport=NARROW), project, "ann")
@@ -74,7 +74,7 @@ def test_a_long_list_takes_digits_in_its_search_and_keeps_the_chosen_in_view(sit
     assert [json.loads(answer) for answer in answers(site, project, 2)] == [expected, []]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_hundreds_of_labels_are_searched_even_by_number(site, new_page):
     labels = [f"{4000 + number} account" for number in range(200)]
     project = text_project(site, "Accounts", TEXTS, kind="classification", labels=labels)
@@ -192,7 +192,7 @@ def test_suggestions_never_take_a_letter_or_enter(site, new_page, radio):
     expect(options).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_input_method_keeps_its_keys_and_arabic_runs_right_to_left(site, new_page, radio):
     page = open_desk(new_page(site.base), radio, "lead")
     field = page.get_by_label("What do you hear?")
@@ -210,7 +210,7 @@ def test_an_input_method_keeps_its_keys_and_arabic_runs_right_to_left(site, new_
     expect(field).to_have_css("direction", "rtl")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_lead_edits_the_tags_without_losing_a_colleagues_change(site, new_page):
     project = site.create_project("Harbour")
     path = f"/api/v1/projects/{project['id']}/transcription-aids"

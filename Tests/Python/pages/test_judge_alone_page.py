@@ -89,7 +89,7 @@ def test_overview_leads_to_the_judge_and_a_cell_to_its_tasks_and_back(site, new_
     expect(page.get_by_text("Show answers", exact=True)).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_numbers_of_an_unfinished_sample_add_up(site, new_page):
     project = AgentProject(site)
     project.start_test()
@@ -111,7 +111,7 @@ def test_numbers_of_an_unfinished_sample_add_up(site, new_page):
     expect(summary).to_contain_text("allows for 1 drawn task that is begun, skipped or contested")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_labeling_screen_counts_down_the_sample_but_not_for_annotators(site, new_page):
     project = AgentProject(site)
     project.start_test()
@@ -138,7 +138,7 @@ def test_labeling_screen_counts_down_the_sample_but_not_for_annotators(site, new
     expect(annotator.locator("#goal")).to_be_empty()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_discarded_tasks_are_named_and_a_new_sample_states_its_cost(site, new_page):
     project = AgentProject(site)
     project.start_test()

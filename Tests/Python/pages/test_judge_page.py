@@ -115,7 +115,7 @@ def test_judge_is_connected_corrected_changed_and_tested_fairly(site, new_page):
     expect(page.locator("main")).not_to_contain_text("grader#2")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_failed_run_continues_on_labeled_tasks_too(site, new_page):
     project = ChatProject(site, 12)
     project.label(project.chats)
@@ -132,7 +132,7 @@ def test_failed_run_continues_on_labeled_tasks_too(site, new_page):
     assert project.call("GET", "sample")["sample"] is None
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_small_project_is_labeled_whole_after_its_verdicts_are_uploaded(site, new_page):
     project = ChatProject(site, 50)
     page = open_page(new_page, project)
@@ -150,7 +150,7 @@ def test_small_project_is_labeled_whole_after_its_verdicts_are_uploaded(site, ne
     expect(page.locator("h1")).to_contain_text("People labeled all of them.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_chosen_labels_give_no_corrected_figure_until_a_sample_is_drawn(site, new_page):
     project = ChatProject(site, 150)
     project.import_verdicts()
@@ -165,7 +165,7 @@ def test_chosen_labels_give_no_corrected_figure_until_a_sample_is_drawn(site, ne
     assert project.call("GET", "sample")["sample"]["share"] == 0.5
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_many_labels_ratings_and_comparisons_have_their_own_figures(site, new_page):
     labels, chance = [MARKUP, *"bcdefg"], random.Random(1)
     form = {"fields": [{"name": name, "type": "text"} for name in ("prompt", "old", "new")], "questions": [
@@ -203,7 +203,7 @@ def test_many_labels_ratings_and_comparisons_have_their_own_figures(site, new_pa
     expect(page.locator("h1")).to_contain_text("“old” wins about")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_new_sample_is_offered_only_if_it_can_give_a_fair_test(site, new_page):
     project = ChatProject(site, 200)
     page = open_page(new_page, project)

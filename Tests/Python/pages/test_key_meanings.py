@@ -63,7 +63,7 @@ def test_the_manual_lists_the_keys_of_the_table():
 @pytest.mark.parametrize("question, keys", [
     (SCORE, "1"),
     pytest.param({"name": "topic", "kind": "classification", "labels": [f"l{n}" for n in range(24)]}, "1 1",
-                 marks=pytest.mark.slow),
+                 marks=pytest.mark.slow(release=True)),
 ], ids=["rating", "search"])
 def test_only_a_slash_opens_the_comment_and_it_keeps_every_character(site, new_page, question, keys):
     team = FormTeam(site, [question, COMMENT], TEXTS, policy="1/1")
@@ -167,7 +167,7 @@ def test_scrolling_changes_no_decision_and_undo_takes_one_back(site, new_page):
     expect(chosen).to_have_value("no")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_reviewer_undoes_a_chosen_answer_and_leaves_the_note(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab"})

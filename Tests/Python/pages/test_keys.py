@@ -21,7 +21,7 @@ def add_key(page, action: str, key: str, code: str, **modifiers) -> None:
     press_in_layout(page, key, code, **modifiers)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_pedal_is_assigned_follows_its_owner_and_is_reset(site, new_page, mood):
     page = open_desk(new_page(site.base), mood, "ann")
     press(page, "?")
@@ -74,7 +74,7 @@ def test_alt_keys_work_in_every_layout_but_not_behind_a_dialog(site, new_page, m
     expect(page.locator(".answer-input input:checked")).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_tab_plays_while_typing_unless_it_is_turned_off(site, new_page, mood):
     project = site.create_project("Digits")
     site.upload_speech(project)

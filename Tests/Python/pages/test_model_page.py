@@ -131,7 +131,7 @@ def test_an_edit_does_not_undo_a_version_that_a_trainer_set_meanwhile(site, new_
     assert (saved["version"], saved["has_key"]) == ("2", False)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_page, server):
     model = project_of_tones(site, 12)
     model.connect(server.url, key="sk-wrong")
@@ -158,7 +158,7 @@ def test_a_wrong_key_stops_a_trial_which_continues_with_the_right_one(site, new_
     expect(page.locator("#runs tbody tr")).to_contain_text(["Done", "Done", "Stopped"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_run_that_waits_says_why_and_can_be_cancelled(site, new_page, server):
     model = project_of_tones(site, 3)
     model.connect(server.url, limits=ONE_CHUNK_A_REQUEST)
@@ -205,7 +205,7 @@ def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_
     expect(page.locator("#cost h2")).to_have_text("€2.50 spent, of a limit of €10.00")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_long_lists_of_failures_and_runs_show_more(site, new_page, server):
     model = project_of_tones(site, 12)
     model.connect(server.url, prices={"request": 1}, limits=ONE_CHUNK_A_REQUEST)
@@ -241,7 +241,7 @@ def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page,
     assert (saved["api"], saved["prompt"], saved["quorum_url"]) == ("label-studio", None, site.base)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_viewers_and_archived_projects_only_show_the_model(site, new_page, server):
     model = project_of_tones(site, 1)
     root = f"/api/v1/projects/{model.project['id']}"

@@ -39,7 +39,7 @@ def test_it_warns_of_trust_and_of_an_accuracy_that_is_not_representative(project
     assert faults_of(page) == []
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_viewer_reads_it_in_arabic_on_a_phone_but_cannot_draw_a_sample(project, new_page):
     project.call("PUT", f"members/{project.ids['dora']}", {"role": "viewer"}, "application/json", {"If-Match": "*"})
     page, savings = open_savings(new_page, project, "dora", viewport=NARROW, locale="ar", color_scheme="dark")
@@ -63,7 +63,7 @@ def test_the_holdout_is_turned_off_and_versions_are_chosen(sqlite_team, new_page
     assert project.site.lead.call("GET", f"/api/v1/projects/{project.id}")["dispatch"]["holdout"] == 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_large_project_shows_a_sample_while_all_of_it_is_measured(sqlite_team, new_page):
     project = Project(sqlite_team)
     import_reviews(project, reviews(5001))

@@ -103,7 +103,7 @@ def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):
     expect(guest.get_by_role("link", name="Start labeling")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_untouched_invitation_closes_and_everybody_who_waits_is_approved_at_once(site, new_page):
     team = Team(site, [], 1)
     token = team.call("lead", "POST", f"{team.path}/invitations", {"role": "annotator", "uses": 3})["token"]
@@ -125,7 +125,7 @@ def test_an_untouched_invitation_closes_and_everybody_who_waits_is_approved_at_o
         expect(lead.locator("#members")).to_contain_text(name)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_help_tip_opens_and_closes_by_keyboard(site, new_page):
     team = Team(site, ["ann"], 2)
     team.answer("ann", "cat")

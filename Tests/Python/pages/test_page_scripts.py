@@ -16,7 +16,7 @@ import soundfile
 from support.page_scripts import call_script
 from support.program import REPOSITORY
 
-CASES = json.loads((REPOSITORY / "Tests/ConsensusTests/Fixtures/page-rules.json").read_text())
+CASES = json.loads((REPOSITORY / "Tests/Swift/consensus/ConsensusTests/Fixtures/page-rules.json").read_text())
 
 
 def test_no_scripts_import_each_other_in_a_circle():

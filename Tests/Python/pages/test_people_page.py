@@ -113,7 +113,7 @@ def test_an_existing_person_is_added_and_gets_a_new_password_by_a_link(site, pro
     expect(noor.get_by_role("alert")).to_contain_text("has been used")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_unfinished_invitation_survives_a_reload_and_is_not_closed_unasked(site, project, new_page):
     page = new_page(site.base)
     questions = []

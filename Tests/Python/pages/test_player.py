@@ -93,7 +93,7 @@ def test_resuming_steps_back_but_playing_from_a_chosen_point_does_not(desk):
     assert resumed == pytest.approx(chosen - 0.5, abs=0.05)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_zoom_shows_the_samples_and_follows_the_playhead(desk):
     waveform = desk.locator("#waveform")
     whole = waveform.get_attribute("data-view")
@@ -113,7 +113,7 @@ def test_zoom_shows_the_samples_and_follows_the_playhead(desk):
     expect(waveform).to_have_attribute("data-view", whole)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_spectrogram_shows_the_frequency_of_a_tone(site, new_page):
     # The other tests turn autoplay off for their annotator.
     site.add_annotator("tom")
@@ -165,7 +165,7 @@ def test_annotator_moves_a_cut_by_keyboard_after_reading_what_happens(site, desk
     assert numpy.array_equal(heard, samples_of(download(site.lead, f"/api/v1/tasks/{tasks[2]['id']}/audio")))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_passage_shows_the_text_after_it(site, new_page, ada):
     project = site.create_project("Story", kind="classification", labels=["a", "b"])
     paragraphs = [f"Paragraph {number} says" + " a few <b>more</b> words" * 25 + "." for number in range(2)]

@@ -26,7 +26,7 @@ def expect_step(page, project: Project, title: str, address: str) -> None:
     expect(step.get_by_role("link")).to_have_attribute("href", address.format(project.id))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_former_sections_lead_to_their_pages(sqlite_team, page):
     path = f"/projects/{Project(sqlite_team).id}"
     page.route(re.compile(rf"{path}/[a-z]+$"), lambda route: route.fulfill(content_type="text/html", body="")
@@ -55,7 +55,7 @@ def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
     expect(page.get_by_role("heading", level=1)).to_have_text("All 2 tasks are settled.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_project_that_lacks_people_says_so(sqlite_team, page):
     project = Project(sqlite_team, policy="4/7")
     project.add("t", 1)

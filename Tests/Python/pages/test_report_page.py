@@ -62,7 +62,7 @@ def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_pa
     expect(page.get_by_role("heading", level=1)).to_contain_text("v2 is fit to train on.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_search_that_left_rows_out_is_named_below_the_headline(site, new_page):
     def add_gap(route):
         report = route.fetch().json()
@@ -91,7 +91,7 @@ def test_a_manager_accepts_a_problem_and_reopens_it(site, new_page):
     expect(page.get_by_role("heading", level=1)).to_contain_text("2 of the 26 rows in test have a copy in train.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_copies_that_are_kept_together_move_to_training(site, new_page):
     others = [{"text": sentence(row), "group": f"cy-{row}", "label": ["no", "yes"][row % 2]} for row in range(10, 18)]
     # Without imported splits, freezing would keep the copies together by itself.
@@ -107,7 +107,7 @@ def test_copies_that_are_kept_together_move_to_training(site, new_page):
     expect(page.get_by_role("dialog", name="Version v2")).to_contain_text("From test to train: 6")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_doubted_labels_are_asked_again(site, new_page):
     rows = items(leaks=False)
     project = Project(site.lead, site.data).add_items([*rows, rows[0] | {"label": "yes"}]).freeze()
@@ -136,7 +136,7 @@ def test_a_version_with_one_split_is_not_called_fit(site, new_page):
     expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_small_version_is_not_called_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=False)).freeze()
     page = open_report(site, new_page, project)
@@ -148,7 +148,7 @@ def test_a_small_version_is_not_called_fit(site, new_page):
     expect(page.locator(".verdict.pass")).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_rarer_spelling_of_a_label_leads_to_merging(site, new_page):
     project = Project(site.lead, site.data, labels=("no", "yes", "Yes"))
     project.add_items([*items(leaks=False), {"text": sentence(99), "group": "ada", "label": "Yes"}]).freeze()
@@ -160,7 +160,7 @@ def test_a_rarer_spelling_of_a_label_leads_to_merging(site, new_page):
     expect(page.get_by_role("checkbox", name="Select Yes", exact=True)).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_low_agreement_says_what_experts_have_decided(site, new_page):
     rows = items(leaks=False)
     project = Project(site.lead, site.data, policy="2/2").add_items(rows)
@@ -175,7 +175,7 @@ def test_low_agreement_says_what_experts_have_decided(site, new_page):
     expect(finding).to_contain_text("A reviewer has decided 3 tasks")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze()
     assert project.export()["state"] == "failed"
@@ -219,7 +219,7 @@ def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page)
     expect(open_finding(page, "Annotators who disagree")).to_contain_text(alpha)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_export_that_passes_its_gate_tells_of_a_serious_problem_and_of_ties(site, new_page):
     names = ["prompt", "tuned", "base"]
     rows = [{"id": n} | {name: sentence(3 * n + at) for at, name in enumerate(names)} for n in range(60)]

@@ -48,7 +48,7 @@ def test_a_looser_quorum_settles_what_agrees(site, project, new_page):
     expect(page.locator("#settings-name-error")).to_contain_text("already exists")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_two_who_change_at_once_do_not_overwrite_each_other(site, project, new_page):
     first, second = (settings(site, project, new_page) for _ in range(2))
     first.get_by_label("Maximum answers").fill("5")

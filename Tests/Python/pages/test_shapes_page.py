@@ -12,7 +12,7 @@ NAMES = {"multilabel": "Multi-label", "rating": "Rating", "span": "Spans", "pair
 DECIDING_KEYS = {"multilabel": "a", "rating": "2", "span": "a", "pairwise": "2"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_new_project_form_shows_the_fields_of_the_shape(site, new_page, kind):
     labels = KINDS[kind]["project"].get("labels", [])
@@ -31,7 +31,7 @@ def test_the_new_project_form_shows_the_fields_of_the_shape(site, new_page, kind
     assert kinds[f"New {kind}"] == kind
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("kind", KINDS)
 def test_an_expert_decides_a_contested_task(site, new_page, kind):
     project = site.create_project(f"Contested {kind}", kind=kind, policy="2/2", **KINDS[kind]["project"])

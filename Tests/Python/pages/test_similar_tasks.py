@@ -150,7 +150,7 @@ def test_a_group_gets_an_answer_to_every_question_of_a_form(site, new_page):
     assert answers == [{"safe": "yes", "kind": "no"}] * 2 + [None]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_recordings_with_the_same_answer_are_heard_and_get_one_transcript(site, new_page):
     created = site.create_project("Same words", policy="2/2")
     site.upload_speech(created)

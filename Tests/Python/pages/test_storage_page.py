@@ -94,7 +94,7 @@ def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
     expect(viewer.get_by_role("button", name="Preview")).to_be_hidden()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project, new_page):
     first, second = (new_page(site.base) for _ in range(2))
     for page in (first, second):

@@ -86,7 +86,7 @@ def test_a_label_is_corrected_from_the_side_panel(site, new_page):
     expect(page.locator("#panel")).to_contain_text("A reviewer decided. 0 of 2 answers match.")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id, "?label=ham")
     expect(page.locator("#range")).to_have_text("2 tasks")
@@ -110,7 +110,7 @@ def test_the_matches_are_downloaded_frozen_and_found_again(site, messages, new_p
     expect(dialog.get_by_role("listitem")).to_contain_text("v1: train")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_pages_follow_the_arrow_keys_and_a_phone_opens_a_task_over_the_list(site, new_page):
     tasks = create(site.lead, "paged")
     page = open_tasks(site, new_page, tasks.id)
@@ -133,7 +133,7 @@ def test_pages_follow_the_arrow_keys_and_a_phone_opens_a_task_over_the_list(site
     expect(page.locator("[aria-selected] a")).to_be_focused()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
     project = site.create_project("speech", chunking={"min": 2, "max": 4, "pause": 0.2})
     site.upload_speech(project)
@@ -189,7 +189,7 @@ def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_p
     expect(states).to_have_text(["Contested", "Settled", "Contested", "Settled"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_action_reaches_the_matches_on_all_pages(site, new_page):
     tasks = create(site.lead, "many")
     tasks.add("items", [{"id": n, "text": f"{'even' if n % 2 == 0 else 'odd'} {n}"} for n in range(120)])
@@ -201,7 +201,7 @@ def test_an_action_reaches_the_matches_on_all_pages(site, new_page):
     assert tasks.get("/counts", q="even")["counts"]["open"] == 60
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_lists(site, messages, new_page):
     listed = ",".join(str(messages.row(item)["id"]) for item in "abe")
     page = open_tasks(site, new_page, messages.id, f"?tasks={listed}")
@@ -218,7 +218,7 @@ def test_the_table_shows_where_a_person_differs_and_the_tasks_that_an_address_li
     expect_rows(page, "b")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
     tasks = create(site.lead, "alone", policy="1/1")
     tasks.add("items", [{"id": "a", "text": "Win a prize"}])
@@ -254,7 +254,7 @@ def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
     assert tasks.served_texts() == {"My phone number"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_panel_shows_settled_labels_around_a_task_but_no_open_answers(site, new_page):
     created = site.create_project("around", policy="2/2", chunking={"min": 0.3, "max": 2, "pause": 0.3})
     site.upload(created, "digits.wav", recording(["digits/1", "digits/2", "digits/3"], 1))

@@ -216,7 +216,7 @@ def trace_and_delete_the_model(page):
 
 @pytest.mark.parametrize("count, options", [
     pytest.param(6, {"max_steps": 2}, id="two steps"),
-    pytest.param(len(ANNOUNCEMENTS), {}, id="whole", marks=[] if TAKES_PICTURES else [pytest.mark.slow]),
+    pytest.param(len(ANNOUNCEMENTS), {}, id="whole", marks=[] if TAKES_PICTURES else [pytest.mark.slow(release=True)]),
 ])
 def test_whisper(tmp_path, new_page, count, options):
     tiny_whisper()  # Skips the test if the model cannot be downloaded.
@@ -344,7 +344,7 @@ def label_sample(page, chats):
 
 
 @pytest.mark.parametrize("has_server", [
-    pytest.param(True, id="server", marks=pytest.mark.slow), pytest.param(False, id="file")])
+    pytest.param(True, id="server", marks=pytest.mark.slow(release=True)), pytest.param(False, id="file")])
 def test_judge(tmp_path, new_page, has_server):
     tutorial, chats = Tutorial("judge", tmp_path), make_chats(1000)
     tutorial.run("python examples/support_chats.py")

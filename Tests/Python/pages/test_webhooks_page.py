@@ -97,7 +97,7 @@ def test_a_webhook_is_added_watched_and_removed(site, receiver, new_page):
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}/webhooks") == {"webhooks": []}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_address_that_is_gone_says_so_and_is_resumed(site, receiver, new_page):
     project = labeled(site, "Gone")
     receiver.statuses.append(410)
@@ -113,7 +113,7 @@ def test_an_address_that_is_gone_says_so_and_is_resumed(site, receiver, new_page
     expect(page.locator("#webhooks .verdict")).to_have_text("Active")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_an_address_is_tried_changed_and_paused(site, receiver, new_page):
     project = labeled(site, "Moving")
     page = open_webhooks(site, project, new_page)

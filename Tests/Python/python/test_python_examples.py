@@ -43,7 +43,7 @@ def test_docstring_example(name, endpoint, tmp_path, monkeypatch):
     assert result.attempted and not result.failed
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_notebook_runs_top_to_bottom(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", str(PACKAGES))
     monkeypatch.setenv("IPYTHONDIR", str(tmp_path))

@@ -109,7 +109,7 @@ def test_copying_a_terminal_session_gives_only_its_commands(built, page):
     assert lines == ["quorum", "--drop", "cat"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("window, scheme", [(WIDE, "light"), (NARROW, "dark")], ids=["wide", "narrow"])
 def test_a_page_of_each_folder_is_accessible(built, page, window, scheme):
     page.set_viewport_size(window)

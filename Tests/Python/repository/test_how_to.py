@@ -38,7 +38,7 @@ def addresses(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=pytest.mark.slow) if name in SLOW else name for name in NAMES])
+    "name", [pytest.param(name, marks=pytest.mark.slow(release=True)) if name in SLOW else name for name in NAMES])
 def test_guide_works_as_written(name, tmp_path, addresses):
     guide = Tutorial(name, tmp_path, GUIDES, addresses)
     save_files(guide)
@@ -57,7 +57,7 @@ def test_recorded_verdicts_take_the_place_of_the_judge(tmp_path, addresses):
     guide.run_all()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_whisper_is_tuned_on_the_export_of_the_asr_guide(tmp_path, addresses):
     Tutorial("asr", tmp_path, GUIDES, addresses).run_all()
     (tmp_path / "examples").unlink()

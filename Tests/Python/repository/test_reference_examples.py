@@ -1,4 +1,4 @@
-"""Each reference page opens with its purpose and an example, and the example's commands print what the page shows."""
+"""The commands of the example that opens a reference page print what the page shows."""
 
 import re
 import shutil
@@ -40,13 +40,6 @@ def data_folder(tmp_path_factory):
     with Server(data) as visitor:
         visitor.call("POST", "/api/v1/setup", {"token": set_up_token(data), "name": "lead", "password": PASSWORD})
     return data
-
-
-@pytest.mark.parametrize("page", PAGES)
-def test_page_opens_with_a_paragraph_and_an_example(page):
-    text = opening(page)
-    assert not re.match(r"```|!\[|\||#|[-*] |\d+\. |$", text), "start with a paragraph that says what this is for"
-    assert re.search(r"^(```|!\[)", text, re.MULTILINE), "show a code block or an image before the first section"
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if can_run(page)])

@@ -7,14 +7,12 @@ import subprocess
 import sys
 
 import pytest
-import yaml
 from hatchling.metadata.core import ProjectMetadata
 from hatchling.plugin.manager import PluginManager
 
 from support.program import REPOSITORY
 
 URL = "https://example.org/team/quorum"
-JOBS = yaml.safe_load((REPOSITORY / ".github/workflows/release.yml").read_text())["jobs"]
 
 
 def metadata():
@@ -67,15 +65,3 @@ def test_the_package_versions_of_the_build_are_written_beside_the_wheel(tmp_path
     subprocess.run([sys.executable, "-B", script, wheel, tmp_path / "release"], check=True)
     resolved = json.loads((tmp_path / "quorum_data-1.0-Package.resolved").read_text())
     assert resolved == {"pins": [reference | {"state": state}], "version": 2}
-
-
-def test_the_workflow_supplies_the_address_and_publishes_the_package_versions():
-    commands = "\n".join(step.get("run", "") for job in JOBS.values() for step in job["steps"])
-    # If the two builds differed in an argument, the image would get another wheel than the published one.
-    assert commands.count("docker build ") == commands.count("docker build --build-arg QUORUM_REPOSITORY_URL ") == 2
-    assert "\nARG QUORUM_REPOSITORY_URL=" in (REPOSITORY / "Dockerfile").read_text()
-    assert re.search(r"gh release create .*\.resolved", commands)
-
-
-def test_the_workflow_needs_no_retired_runner():
-    assert all(job["runs-on"] >= "ubuntu-24.04" for job in JOBS.values())

@@ -47,7 +47,7 @@ def advance_to(job, step):
         mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
 
 
-@pytest.mark.parametrize("has_split_column", [pytest.param(False, marks=pytest.mark.slow), True])
+@pytest.mark.parametrize("has_split_column", [pytest.param(False, marks=pytest.mark.slow(release=True)), True])
 def test_a_report_without_rounds_equals_that_of_the_rounds(tmp_path, has_split_column):
     table = pandas.concat([reviews(1, 90), reviews(1, 30)], ignore_index=True)
     # A shuffled selection of the rows of two files.
@@ -69,7 +69,7 @@ def test_a_report_without_rounds_needs_every_row(job, tmp_path):
     assert "one part for each split" in mapreduce("report", "--plan", job.plan, *inputs, expect=(2,)).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_the_shell_loop_of_the_manual_gives_the_report_of_one_machine(tmp_path, files):
     script = re.search(r"```sh\n(.*?)```", (REPOSITORY / "docs/reference/scale/mapreduce.md").read_text(), re.DOTALL)[1]
     script = script.replace("--label label", "--label label " + " ".join(CHECKS))

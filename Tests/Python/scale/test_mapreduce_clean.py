@@ -56,7 +56,7 @@ def test_related_rows_are_dropped_or_moved(tmp_path):
     assert ([split["split"] for split in job.report()["inputs"]], job.report()["checks"]) == (list(splits), [])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_crowd_of_near_duplicates_is_dropped_for_its_first_kept_row(tmp_path):
     """They are too many for all pairs to be compared, and too small a share of the texts to be a template."""
     texts = [" ".join(f"word{text}x{word}" for word in range(8)) for text in range(2000)]
@@ -68,7 +68,7 @@ def test_a_crowd_of_near_duplicates_is_dropped_for_its_first_kept_row(tmp_path):
     assert set(pandas.read_csv(tmp_path / "plan.csv").kept_position.dropna()) == {10}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_single_split_is_divided(tmp_path):
     rng = numpy.random.default_rng(2)
     rows = 4000

@@ -60,7 +60,7 @@ def prices():
                                                                         "--id", "id"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_classes_and_columns_of_every_type(tmp_path):
     splits, options = classes()
     checks, _ = measure_both_ways(tmp_path, splits, *options, parts=3, buckets=3)

@@ -41,7 +41,7 @@ def test_texts_with_copies_conflicts_and_an_oversampled_class(tmp_path):
     assert [example["class"] for example in checks["leakage.oversampling"]["examples"][:1]] == ["rare"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_rounded_copies_are_found_across_the_borders_of_buckets(tmp_path):
     rng = numpy.random.default_rng(2)
     rows = 5000
@@ -62,7 +62,7 @@ def test_rounded_copies_are_found_across_the_borders_of_buckets(tmp_path):
     assert {example["variant"] for example in overlap["examples"]} == {"tolerance"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_chance_matches_and_a_frequent_input_with_many_labels(tmp_path):
     rng = numpy.random.default_rng(3)
     rows = 6000

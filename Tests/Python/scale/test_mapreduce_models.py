@@ -25,7 +25,7 @@ def table(seed, rows, leak=1.0):
     return frame
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_models_on_a_table(tmp_path):
     train = table(1, 4500)
     train.loc[77, ["size", "copy", "weight"]] = 500.0
@@ -54,7 +54,7 @@ def test_label_errors(tmp_path):
     assert checks["labels.errors"]["verdict"] == "fail"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_continuous_label(tmp_path):
     def prices(seed, rows, noise):
         generator = numpy.random.default_rng(seed)
@@ -67,7 +67,7 @@ def test_a_continuous_label(tmp_path):
     assert (checks["leakage.target"]["verdict"], values["label_kind"], len(values["changes"])) == ("fail", "number", 1)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_shared_passages(tmp_path):
     generator = numpy.random.default_rng(4)
 

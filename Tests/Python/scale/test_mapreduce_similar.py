@@ -45,7 +45,7 @@ def test_copies_edits_and_quotations(tmp_path):
     assert "near" in {entry["variant"] for entry in conflicts["values"]["splits"]} and conflicts["examples"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_crowd_of_similar_texts_stays_spread_out(tmp_path):
     """Far more texts share each band than leaders are chosen from, and only two of them are in the test split."""
     generator = random.Random(8)
@@ -71,7 +71,7 @@ def test_a_crowd_of_similar_texts_stays_spread_out(tmp_path):
     assert sum(sizes["similar.pools"].values()) < 0.25 * 2000 * 25 * 24
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_conflicts_in_a_table_with_an_unlabeled_split(tmp_path):
     generator = random.Random(3)
     rows = [(generator.random(), f"name{generator.randrange(10**6)}") for _ in range(150)] + [(None, None)]

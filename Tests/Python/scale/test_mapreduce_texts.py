@@ -56,7 +56,7 @@ def test_words_and_n_grams_are_counted_exactly(tmp_path):
     assert "stats.text.1.3-grams.all" in channels
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_checks_of_sampled_texts(tmp_path):
     generator = random.Random(2)
     train = [f"{text} {generator.choice(['he engineer', 'she nurse'])}"
@@ -97,7 +97,7 @@ def customers(generator, rows):
     })
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_checks_of_cell_contents(tmp_path):
     generator = random.Random(3)
     train, test = customers(generator, 400), customers(generator, 100)

@@ -102,7 +102,7 @@ def test_a_corrected_file_that_is_written_anew_keeps_its_semicolons(site):
     assert set(corrected["weight"]) == {59.273}
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers(site):
     features = {"info": {"features": {"label": {"_type": "ClassLabel", "names": ["bad", "good"]}}}}
     labels = [int(row[2] == "yes") for row in TRAIN]

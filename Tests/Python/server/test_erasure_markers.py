@@ -39,7 +39,7 @@ UNREADABLE = {
 }
 
 
-@pytest.fixture(params=["sqlite", "postgres", pytest.param("sqlite and s3", marks=pytest.mark.slow)])
+@pytest.fixture(params=["sqlite", "postgres", pytest.param("sqlite and s3", marks=pytest.mark.slow(release=True))])
 def service(request, tmp_path):
     storage = request.getfixturevalue("storage") if "s3" in request.param else None
     with deployment(tmp_path, request.param.split()[0], storage) as running:

@@ -186,7 +186,7 @@ def test_a_page_changes_by_itself_when_somebody_answers(site, new_page):
     expect(page.get_by_role("link", name="Settled 1")).to_be_visible()
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     project, page = watching(site, new_page, "Seen", "jon")
     # This page does not request the progress, so it cannot use up the route below.

@@ -186,7 +186,7 @@ def test_labels_are_merged_on_the_page_after_a_preview(labels_page):
     assert project.outcomes()["contested"] == "<b>feline"
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_labels_are_added_moved_renamed_and_retired_with_undo(labels_page):
     project, page = labels_page
     names = page.locator("#current .said")

@@ -112,7 +112,7 @@ def test_a_file_that_expands_beyond_the_memory_limit_is_told_so(site, tmp_path, 
     assert "expands beyond the memory limit of 200 MB" in done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_workbook_that_exhausts_the_memory_of_an_import_is_told_so(site):
     """Its shared strings take 2.1 GB. The process that reads them cannot recover, so the server has to explain."""
     link = '<Relationship Id="{0}" Type="x/{0}" Target="{1}"/>'.format

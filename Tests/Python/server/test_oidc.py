@@ -144,7 +144,7 @@ def test_a_page_of_another_server_is_not_gone_on_with(service, open_page):
     page.wait_for_url(service.base + "/")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_who_has_a_password_connects_and_disconnects(service, open_page):
     service.lead.call("POST", "/api/v1/users", {"name": "benedict", "password": PASSWORD, "role": "member"})
     page = open_page()
@@ -170,7 +170,7 @@ def test_who_has_a_password_connects_and_disconnects(service, open_page):
     expect(other.locator("#identities")).to_contain_text("Name and password alone")
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_keys_change_and_the_provider_goes_away(service, open_page, tmp_path):
     [port] = free_ports(1)
     provider = Provider(port, tmp_path / "log")
@@ -208,7 +208,7 @@ def test_reset_links_are_refused_without_passwords(provider, tmp_path):
                 own.lead.call("POST", f"/api/v1/{path}", body)
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_client_without_a_secret_is_known_by_its_verifier(open_page, tmp_path):
     """Of the provider, which takes the code of a public client for the verifier alone whose hash it was shown."""
     provider = Provider(free_ports(1)[0], tmp_path / "log", "--require-nonce", module="support.pkce_provider")

@@ -223,7 +223,7 @@ def test_a_copy_has_the_settings_and_optionally_members_and_fresh_tasks(tmp_path
         assert tasks["settled"]["annotations"] == [] and "rain" in json.dumps(tasks["item-0"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_project_is_copied_archived_deleted_and_restored_on_its_pages(site, new_page):
     project = labeled(site, "By hand")
     page = new_page(site.base)

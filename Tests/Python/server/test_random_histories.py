@@ -82,7 +82,7 @@ def test_a_history_of_captions_models_and_exports_keeps_the_laws(tmp_path, seed)
     assert run_history(tmp_path, engine, kind, seed, CALLS_PER_FILE_HISTORY, weights=FILE_WEIGHTS)["caption_file"] > 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 @pytest.mark.parametrize("engine", ["sqlite", "postgres"])
 def test_every_drawn_operation_succeeds_in_some_history(successes_of, engine):
     successes = sum((successes_of(seed) for seed in SEEDS if kind_and_engine(seed)[1] == engine), Counter())

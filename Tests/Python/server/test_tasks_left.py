@@ -24,6 +24,6 @@ def test_an_annotator_cannot_count_out_gold_tasks(site):
     assert (left(team, "ada"), left(team, "lead")) == ((200, 299), (234, 234))
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_counting_stops_in_a_large_project(site):
     assert left(Team(site, ["ada"], tasks=10_050), "lead") == (10_000, None)

@@ -19,7 +19,7 @@ PIECE = 50_000
 
 
 @pytest.mark.parametrize(("kind", "piece"), [
-    ("kill", "first"), pytest.param("kill", "last", marks=pytest.mark.slow),
+    ("kill", "first"), pytest.param("kill", "last", marks=pytest.mark.slow(release=True)),
     ("full", "first"), ("full", "last"), ("lost", "first"), ("lost", "last"),
 ])
 def test_an_upload_survives_a_fault_at_any_call(tmp_path, request, kind, piece):

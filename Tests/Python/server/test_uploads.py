@@ -122,7 +122,7 @@ def test_the_page_goes_on_after_a_lost_connection(site, new_page, long_file):
     assert page.evaluate("localStorage.length") == 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow(release=True)
 def test_a_file_chosen_anew_goes_on_where_it_was(site, new_page, long_file):
     project = site.create_project("Reloaded page")
     page = new_page(site.base)

@@ -7,8 +7,6 @@ from collections import Counter
 import psutil
 import pytest
 
-from support.program import REPOSITORY
-
 # Tests that run pytest themselves must not log their time twice.
 LOG = os.environ.get("QUORUM_CPU_LOG") if "PYTEST_CURRENT_TEST" not in os.environ else None
 logged = Counter()
@@ -45,6 +43,5 @@ def pytest_runtest_teardown(item, nextitem):
     """Logs after a file's last test, and before the end of the session stops the browser."""
     is_last_of_file = nextitem is None or nextitem.path != item.path
     if LOG and is_last_of_file:
-        is_in_area = item.path.is_relative_to(REPOSITORY / "Tests/Python")
-        log(item.path.parent.name if is_in_area else "python", item.path.name)
+        log(item.path.parent.name, item.path.name)
     return (yield)

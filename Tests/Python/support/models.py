@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import numpy
 import soundfile
 
+from support.program import require_service
 from support.server import PATIENCE_SECONDS, wait_for
 
 
@@ -86,6 +87,7 @@ class ModelServer:
         wait_for(lambda: len(self.requests) >= count, f"{count} requests to the model")
 
     def __enter__(self) -> "ModelServer":
+        require_service()
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
         return self
 

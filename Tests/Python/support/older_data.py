@@ -1,4 +1,4 @@
-"""Data folders as earlier releases left them. Tests/LabelStoreTests/Fixtures/make.py says what they hold."""
+"""Data folders as earlier releases left them. The file make.py beside them says what they hold."""
 
 import gzip
 import shutil
@@ -9,7 +9,7 @@ from pathlib import Path
 
 from support.program import REPOSITORY
 
-FIXTURES = REPOSITORY / "Tests/LabelStoreTests/Fixtures"
+FIXTURES = REPOSITORY / "Tests/Swift/store/LabelStoreTests/Fixtures"
 
 
 def older_data(schema: int, data: Path, database: list[str], changes: str = "") -> Path:

@@ -16,7 +16,7 @@ from contextlib import closing
 from pathlib import Path
 
 from support.page_bundle import pages_environment
-from support.program import REPOSITORY, quorum_binary
+from support.program import REPOSITORY, quorum_binary, require_service
 
 PASSWORD = "correct horse battery staple"
 # How long a test waits for something that must happen. It usually takes moments, but a busy machine can stall for a
@@ -82,6 +82,7 @@ class Server:
         self.port = reservation.getsockname()[1]
 
     def __enter__(self) -> Client:
+        require_service()
         has_database = any(option.startswith(("--database", "--config")) for option in self.options)
         if self.from_template and not (has_database or "QUORUM_DATABASE" in self.environment or self.data.exists()):
             self.data.mkdir(0o700)

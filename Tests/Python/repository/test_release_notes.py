@@ -1,10 +1,8 @@
-"""What can be checked of the GitHub workflows without GitHub."""
+"""The notes that the release's workflow takes from the changelog."""
 
 import re
 import subprocess
 import sys
-
-import yaml
 
 from support.program import REPOSITORY
 
@@ -30,11 +28,3 @@ def test_the_current_version_has_release_notes_whose_links_lead_to_its_tag():
 def test_a_version_without_a_changelog_section_is_not_released():
     done = release_notes("0.0.1")
     assert done.returncode == 1 and "no section" in done.stderr
-
-
-def test_pull_requests_are_tested_read_only_in_the_image_that_builds_the_wheel():
-    workflow = yaml.safe_load((REPOSITORY / ".github/workflows/test.yml").read_text())
-    [job] = workflow["jobs"].values()
-    assert workflow["permissions"] == {"contents": "read"} and "permissions" not in job
-    assert f"\nFROM {job['container']['image']} AS build\n" in (REPOSITORY / "Dockerfile").read_text()
-    assert {"run": "make test"} in job["steps"]

@@ -9,9 +9,9 @@ import threading
 from types import SimpleNamespace
 
 import pytest
-from faulty_proxy import FaultyProxy
 
 from quorum_client import Client, Refusal, Unreachable
+from support.faulty_proxy import FaultyProxy
 from support.server import PASSWORD, Server
 
 LARGE_FILE = random.Random(1).randbytes(9 << 20)
