@@ -8,7 +8,6 @@ import re
 from pathlib import Path
 
 import numpy
-import pytest
 import soundfile
 
 from support.paused_speech import RATE
@@ -47,7 +46,6 @@ def start_errors(site, folder: Path, spoken: list[tuple[numpy.ndarray, str]], se
     return [abs(cue[0] - starts[word]) for cue, word in zip(cues, first_words, strict=False) if word in starts]
 
 
-@pytest.mark.slow(release=True)
 def test_nineteen_of_twenty_cues_start_within_half_a_second(site, tmp_path):
     spoken = sentences(SOUNDS, SCRIPT)
     errors = []

@@ -1,7 +1,5 @@
 """Finding the labels that omit what a quorum has marked, and reopening their tasks."""
 
-
-import pytest
 from playwright.sync_api import expect
 
 from support.browser import log_in
@@ -18,7 +16,6 @@ def bare_team(site, kind: str, answers: list, policy: str = "2/3") -> Team:
     return team
 
 
-@pytest.mark.slow(release=True)
 def test_tasks_are_filtered_by_omissions_and_reopened(site, new_page):
     team = bare_team(site, "span", [THREE_LABELS[0]], "1/1")
     team.change({"policy": "2/3"})
