@@ -12,24 +12,7 @@ import { showOverview } from "./progress/overview-view.js";
 import { showPeople } from "./progress/people-section.js";
 import { showMarkdown } from "./ui/markdown.js";
 
-/** The pages that used to be sections of this one. Bookmarks and printed links still name them. */
-const FORMER_SECTIONS = new Map([
-  ["#sources", "sources"],
-  ["#results", "tasks"],
-  ["#quality", "quality"],
-  ["#versions", "export"],
-  ["#people", "people"],
-  ["#settings", "settings"],
-]);
-
-addEventListener("hashchange", leaveForFormerSection);
-if (!leaveForFormerSection()) await openProjectPage("progress", build);
-
-function leaveForFormerSection() {
-  const page = FORMER_SECTIONS.get(location.hash);
-  if (page) location.replace(`${location.pathname.replace(/\/$/, "")}/${page}`);
-  return page !== undefined;
-}
+await openProjectPage("progress", build);
 
 function build(page) {
   const { project } = page;

@@ -40,7 +40,7 @@ def test_what_comes_in_is_shown_day_by_day(site, reviews, new_page):
     assert (first["labels"]["matched"], second["labels"]["matched"]) == (20, 10)
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{reviews['id']}")
-    page.goto(f"/projects/{reviews['id']}#quality")
+    page.goto(f"/projects/{reviews['id']}/quality")
     page.get_by_text("Day by day").click(timeout=PATIENCE)
     rows = page.locator("#model-days tbody tr")
     expect(rows).to_have_count(2)

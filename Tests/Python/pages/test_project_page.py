@@ -1,6 +1,5 @@
 """The progress page in a real browser: what it says, the next step, and where it leads."""
 
-import re
 from datetime import date, timedelta
 
 import pytest
@@ -24,19 +23,6 @@ def expect_step(page, project: Project, title: str, address: str) -> None:
     step = page.locator("#next-step li").first
     expect(step.get_by_role("heading")).to_have_text(title)
     expect(step.get_by_role("link")).to_have_attribute("href", address.format(project.id))
-
-
-@pytest.mark.slow(release=True)
-def test_the_former_sections_lead_to_their_pages(sqlite_team, page):
-    path = f"/projects/{Project(sqlite_team).id}"
-    page.route(re.compile(rf"{path}/[a-z]+$"), lambda route: route.fulfill(content_type="text/html", body="")
-               if route.request.is_navigation_request() else route.fallback())
-    same = {name: name for name in ("sources", "quality", "people", "settings")} | {"versions": "export"}
-    for fragment, name in (same | {"results": "tasks"}).items():
-        page.goto(f"{path}#{fragment}", wait_until="commit")
-        page.wait_for_url(f"**{path}/{name}")
-    page.goto(f"{path}#unknown")
-    expect(page.get_by_role("heading", level=1)).to_have_text("This project has no tasks yet.")
 
 
 def test_a_project_says_its_next_step_from_empty_to_settled(sqlite_team, page):
