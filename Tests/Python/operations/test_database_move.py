@@ -165,7 +165,7 @@ def assert_work_goes_on(lead: Client, annotator: Client, root: str, label: str) 
 
 
 @pytest.mark.parametrize(
-    "schema", [22, *(pytest.param(schema, marks=pytest.mark.slow(release=True)) for schema in (44, 63, 81)), 90])
+    "schema", [22, *(pytest.param(schema, marks=pytest.mark.slow(release=True)) for schema in (44, 63, 81)), 90, 101])
 def test_a_data_folder_of_a_release_moves(tmp_path, blank_postgres, schema):
     session, token = (hashlib.sha256(secret).hexdigest() for secret in (b"old-session", b"quorum_old"))
     with Receiver() as receiver:
@@ -175,7 +175,7 @@ def test_a_data_folder_of_a_release_moves(tmp_path, blank_postgres, schema):
             INSERT INTO session (token_hash, account, created_at, expires_at)
             VALUES ('{session}', 1, {time.time_ns() // 10**6}, {2**50})""")
         copy = move_and_compare(data, blank_postgres)
-        assert assert_same_exports(copy, data, blank_postgres) >= {22: 1, 44: 1, 63: 2, 81: 6, 90: 1}[schema]
+        assert assert_same_exports(copy, data, blank_postgres) >= {22: 1, 44: 1, 63: 2, 81: 6, 90: 1, 101: 3}[schema]
         with Server(data, ["--database", blank_postgres, "--private-webhooks"]) as visitor:
             root = "/api/v1/projects/2"
             assert Client(visitor.base, "quorum_old").call("GET", root)["name"] == "Reviews"

@@ -49,6 +49,26 @@ def test_a_command_migrates_once_and_says_so(tmp_path, schema):
     assert (again.returncode, again.stderr) == (0, "")
 
 
+@pytest.mark.both_databases
+def test_a_new_database_has_the_schema_of_a_migrated_one(tmp_path, database):
+    """Later migrations find constraints by their names and texts, which must not depend on a database's age."""
+
+    def definitions(data) -> list[str]:
+        with Server(data, [*database, "--workers", "0"]):
+            pass
+        if database:
+            command = ["pg_dump", "--schema-only", "--no-owner", "--no-comments", "--no-privileges", database[1]]
+            script = subprocess.check_output(command, text=True)
+            return [line for line in script.splitlines() if line and not line.startswith(("\\", "--"))]
+        with closing(sqlite3.connect(data / "quorum.sqlite")) as connection:
+            rows = connection.execute("SELECT sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY name").fetchall()
+        return [re.sub(r'[\s"]', "", sql) for (sql,) in rows]
+
+    (tmp_path / "new").mkdir()
+    new = definitions(tmp_path / "new")
+    assert len(new) > 200 and new == definitions(older_data(22, tmp_path / "old", database, "DELETE FROM webhook"))
+
+
 def test_commands_that_start_together_all_succeed(data, tmp_path):
     commands = [[quorum_binary(), *map(str, export(data, tmp_path / f"out-{number}"))] for number in range(3)]
     running = [subprocess.Popen(command, stderr=subprocess.PIPE, text=True) for command in commands]
@@ -136,6 +156,17 @@ def test_a_newer_database_is_refused(tmp_path):
     data = older_data(44, tmp_path / "data", [], "INSERT INTO schema_version VALUES (1000)")
     done = quorum(*export(data, tmp_path / "out"))
     assert done.returncode == 2 and "made by a newer Quorum" in done.stderr
+
+
+@pytest.mark.both_databases
+@pytest.mark.parametrize("command", ["serve --port 0", "project list"])
+def test_a_database_from_before_the_first_release_is_refused(tmp_path, database, command):
+    data = older_data(22, tmp_path / "data", database, "DELETE FROM schema_version WHERE version = 22")
+    before = None if database else dump(data)
+    done = quorum(*command.split(), "--data", data, *database)
+    assert done.returncode != 0 and "older than Quorum's first release (schema 21," in done.stderr, done.stderr
+    assert "release 1.3.0" in done.stderr
+    assert database or dump(data) == before
 
 
 def test_an_upgrade_finishes_a_bulk_action_and_spares_the_files_of_forms(tmp_path, database):

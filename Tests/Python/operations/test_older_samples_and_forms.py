@@ -1,13 +1,11 @@
 """Data of schema 81 with a grown form, open follow-ups, samples and accepted offers."""
 
-import gzip
-import json
 import subprocess
 from contextlib import contextmanager
 
 import pytest
 
-from support.older_data import FIXTURES, older_data
+from support.older_data import assert_same_rows, older_data
 from support.program import quorum_binary
 from support.server import Client, Server
 
@@ -35,16 +33,6 @@ def logins(data, database):
         yield log_in
 
 
-def assert_same_rows(data, database, folder) -> None:
-    recorded = FIXTURES / f"schema-81.{'postgres' if database else 'sqlite'}.rows.json.gz"
-    for name, files in json.loads(gzip.decompress(recorded.read_bytes())).items():
-        project, version = name.split("/")
-        out = folder / f"{project}-{version}"
-        quorum("export", "--data", data, *database, "--project", project, "--version", version, "--format", "jsonl",
-               "--columns", "annotators,soft-labels", "--fail-on", "none", "--out", out)
-        assert files and {path.name: path.read_text() for path in out.glob("data/*.jsonl")} == files, name
-
-
 @pytest.mark.both_databases
 def test_versions_keep_their_rows_and_the_follow_ups_can_be_finished(tmp_path, database):
     data = older_data(81, tmp_path / "data", database, CHANGES)
@@ -57,13 +45,13 @@ def test_versions_keep_their_rows_and_the_follow_ups_can_be_finished(tmp_path, d
                 path = f"/api/v1/assignments/{served['assignment']['id']}/annotation"
                 person.call("POST", path, {"answer": {"size": "small"}})
         assert lead.call("GET", f"{GROWN}/counts")["tasks"]["settled"] == 6
-    assert_same_rows(data, database, tmp_path)
+    assert_same_rows(81, data, database, tmp_path)
 
 
 def test_a_backup_restores_and_exports_the_same_rows(tmp_path):
     quorum("backup", "--data", older_data(81, tmp_path / "data", [], CHANGES), "--out", tmp_path / "backup")
     quorum("restore", "--from", tmp_path / "backup", "--data", tmp_path / "new", "--without-revocations")
-    assert_same_rows(tmp_path / "new", [], tmp_path)
+    assert_same_rows(81, tmp_path / "new", [], tmp_path)
 
 
 @pytest.mark.both_databases

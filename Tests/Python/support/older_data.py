@@ -1,13 +1,14 @@
 """Data folders as earlier releases left them. The file make.py beside them says what they hold."""
 
 import gzip
+import json
 import shutil
 import sqlite3
 import subprocess
 from contextlib import closing
 from pathlib import Path
 
-from support.program import REPOSITORY
+from support.program import REPOSITORY, quorum_binary
 
 FIXTURES = REPOSITORY / "Tests/Swift/store/LabelStoreTests/Fixtures"
 
@@ -28,3 +29,16 @@ def older_data(schema: int, data: Path, database: list[str], changes: str = "") 
         with closing(sqlite3.connect(file)) as connection:
             connection.executescript("PRAGMA journal_mode = WAL;" + changes)
     return data
+
+
+def assert_same_rows(schema: int, data: Path, database: list[str], folder: Path) -> None:
+    """Exports the fixture's recorded versions into `folder`, and compares their rows with the release's export."""
+    recorded = FIXTURES / f"schema-{schema}.{'postgres' if database else 'sqlite'}.rows.json.gz"
+    for name, files in json.loads(gzip.decompress(recorded.read_bytes())).items():
+        project, version = name.split("/")
+        out = folder / f"{project}-{version}"
+        command = [quorum_binary(), "export", "--data", data, *database, "--project", project, "--version", version,
+                   "--format", "jsonl", "--columns", "annotators,soft-labels", "--fail-on", "none", "--out", out]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stderr
+        assert files and {path.name: path.read_text() for path in out.glob("data/*.jsonl")} == files, name

@@ -1,14 +1,15 @@
 """Makes databases as a released Quorum left them, for the test that brings them up to date.
 
-    python make.py PATH_OF_THAT_QUORUM SCHEMA_VERSION
+    PYTHONPATH=Tests/Python .venv/bin/python PATH_OF_THIS_FILE PATH_OF_THAT_QUORUM SCHEMA
 
-Writes schema-VERSION.sqlite and, where QUORUM_TEST_POSTGRES names a server, schema-VERSION.postgres.sql.gz. Each holds
+Writes schema-SCHEMA.sqlite and, where QUORUM_TEST_POSTGRES names a server, schema-SCHEMA.postgres.sql.gz. Each holds
 a classification 2/3 of five passages: the first settled, the second contested, the third answered once and leased once,
-the fourth skipped by one person, the fifth untouched. From schema 9 on there is also a classification 1/1 of imported
-rows: of eight with predictions the confident half is accepted, one of the others is answered, one is gold; the labels
-are frozen; one person is paused. From schema 16 on it also has a confirmed group, a webhook, a token of its own, and
-rules on what it keeps. Schema 63 adds three projects 2/3 whose only task has answers with a tone letter:
-"Open transcript" and "Open form" have one, and "Settled form" has two and is frozen.
+the fourth skipped by one person, the fifth untouched. There is also a classification 1/1 of imported rows: of eight
+with predictions the confident half is accepted, one of the others is answered, one is gold; the labels are frozen; one
+person is paused. That project also has a confirmed group, a webhook, a token of its own, and rules on what it keeps.
+
+Schema 63 adds three projects 2/3 whose only task has answers with a tone letter: "Open transcript" and "Open form" have
+one, and "Settled form" has two and is frozen.
 
 Schema 81 adds "Grown", whose added question has answered, held, skipped and offered follow-ups, and three projects with
 a sample and an accepted offer. Before the offer, "Sampled" lost nothing, "Discarded" three drawn tasks, and "Erased" a
@@ -17,6 +18,11 @@ speaker. Each ends with a version, whose rows as that release exported them are 
 Schema 90 adds four projects of six transcribed clips, each with a cancelled training. "Trained" has a version before
 and after the training's, and a replaced spelling. "Only trained" has no other version, and lost a seventh clip before.
 The versions of "Exported" and "Tagged" were exported and tagged.
+
+Schema 101 has the projects of schema 90, and three more. "Judged" has 120 chats, a labeled sample, two versions of a
+judge that gives reasons, and a version with the second one's verdicts. "Captioned" has the captions of one recording,
+whose first task is corrected. "Marked" has spans that were frozen with the vote on marks, a deleted export, and a rule
+that deletes exports. The rows that the release exported are in schema-101.DATABASE.rows.json.gz.
 """
 
 import contextlib
@@ -34,10 +40,22 @@ import urllib.request
 import zipfile
 from pathlib import Path
 
+from support.histories import speech_stand_in
+from support.judged_chats import COMMENT, FORM, STRICT_RULE, judge_of, make_chats
+from support.models import ModelServer
+from support.omitted_marks import LABELS, ONE_STRAY, TEXT, THREE_LABELS
+from support.recordings import recording
+from support.server import wait_for
+
 PORT = 18391
 HERE = Path(__file__).parent
 PASSWORD = "fixture-password"
 WORD = Path("/usr/share/asterisk/sounds/en_US_f_Allison/digits/1.wav")
+# The versions whose exported rows are kept beside the database, by schema.
+RECORDED_VERSIONS = {
+    81: ("Grown/v1", "Grown/v2", "Sampled/v1", "Discarded/v1", "Erased/v1"),
+    101: ("Reviews/v1", "Judged/v1", "Marked/v1"),
+}
 
 
 def call(method, path, body=None, token=None, raw=None):
@@ -54,9 +72,9 @@ def call(method, path, body=None, token=None, raw=None):
         return json.loads(response.read() or b"null")
 
 
-def serve(quorum, folder, options):
+def serve(quorum, folder, options, variables):
     server = subprocess.Popen([quorum, "serve", "--data", folder, "--port", str(PORT), *options],
-                              stdout=subprocess.DEVNULL)
+                              stdout=subprocess.DEVNULL, env=os.environ | variables)
     for _ in range(200):
         try:
             urllib.request.urlopen(f"http://127.0.0.1:{PORT}/readyz", timeout=1)
@@ -95,10 +113,7 @@ def fill(folder, version):
     call("DELETE", f"/api/v1/assignments/{take('chen')}", token=people["chen"])
     states = [task["state"] for task in call("GET", f"/api/v1/projects/{project}/tasks", token=lead)["tasks"]]
     assert states == ["settled", "contested", "open", "open", "open"], states
-    if version >= 9:
-        imported = fill_imported(lead, people)
-    if version >= 16:
-        fill_platform(imported, lead)
+    fill_platform(fill_imported(lead, people), lead)
     if version == 63:
         fill_tones(lead, people)
     if version == 81:
@@ -261,17 +276,85 @@ def fill_trained(quorum, folder, options):
             call("POST", f"{path}/versions/v1/tags", {"tag": "release"}, lead)
 
 
+def create_project(lead: str, name: str, **settings: object) -> str:
+    """Returns the path of a new project in which Ada, Ben and Chen are annotators."""
+    path = f"/api/v1/projects/{call('POST', '/api/v1/projects', {'name': name} | settings, lead)['id']}"
+    for person in ("ada", "ben", "chen"):
+        call("POST", f"{path}/members", {"name": person, "role": "annotator"}, lead)
+    return path
+
+
+def fill_judged(lead: str) -> None:
+    """The judge's first version is lenient, and its second version is always right."""
+    path = create_project(lead, "Judged", kind="form", form=FORM, policy="1/1", guidelines="Pass a solved request.")
+    chats = make_chats(120)
+    load(path, [chat.row for chat in chats], "items", lead)
+    call("PUT", f"{path}/sample", {"share": 0.5}, lead)
+    with ModelServer(judge_of(chats)) as server:
+        for prompt in ("Be fair.", STRICT_RULE):
+            judge = {"api": "chat", "url": server.url, "name": "grader", "prompt": prompt, "reasons": True,
+                     "automatic": False}
+            call("PUT", f"{path}/model", judge, lead)
+            call("POST", f"{path}/model/runs", {"tasks": "all"}, lead)
+            wait_for(lambda: call("GET", f"{path}/model/runs", token=lead)["runs"][0]["state"] == "done", "the run")
+    drawn = {task["item"] for task in call("GET", f"{path}/task-search?sample=true&limit=500", token=lead)["tasks"]}
+    load(path, [{"id": chat.row["id"], "annotator": "ada", "verdict": chat.truth,
+                 "note": COMMENT if chat.truth == "fail" else ""}
+                for chat in chats if chat.row["id"] in drawn], "annotations", lead)
+    call("POST", f"{path}/versions", {"judge": "grader#2"}, lead)
+
+
+def fill_captioned(lead: str) -> None:
+    """The stand-in for Whisper hears a word for each of eight digits, and misses the sentence among them."""
+    chunking = {"min": 0.5, "max": 5, "pause": 0.3}
+    path = create_project(lead, "Captioned", kind="transcription", policy="1/1", chunking=chunking)
+    digits = [f"digits/{digit}" for digit in range(1, 9)]
+    talk = recording([*digits[:5], "agent-pass", *digits[5:]], seed=1)
+    query = "filename=talk.wav&model=openai/whisper-tiny&language=en&group=Ada&licence=CC0-1.0&keep_recording=true"
+    job = call("POST", f"{path}/captions?{query}", token=lead, raw=talk)["id"]
+
+    def file() -> dict:
+        return call("GET", f"{path}/captions", token=lead)["captions"][0]
+
+    wait_for(lambda: file()["job"]["state"] == "done", "the captions")
+    call("POST", f"{path}/captions/{job}/tasks", token=lead, raw=b"")
+    wait_for(lambda: file()["tasks"], "the tasks")
+    taken = call("POST", f"{path}/assignments", token=lead)["assignment"]["id"]
+    call("POST", f"/api/v1/assignments/{taken}/annotation", {"answer": "Please enter your password."}, lead)
+
+
+def fill_marked(lead: str) -> None:
+    """In the first task, everybody marks the same name with another label. In the second, only Ada marks that name."""
+    path = create_project(lead, "Marked", kind="span", labels=LABELS, policy="2/3")
+    load(path, [{"id": number, "text": f"{TEXT} {number}"} for number in range(2)], "items", lead)
+    load(path, [{"id": number, "annotator": person, "answer": answer}
+                for number, answers in enumerate([THREE_LABELS, ONE_STRAY])
+                for person, answer in zip(("ada", "ben", "chen"), answers, strict=True)], "annotations", lead)
+    call("POST", f"{path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}}, lead)
+    call("POST", f"{path}/versions/v1/exports", {"format": "jsonl"}, lead)
+    wait_for(lambda: call("GET", f"{path}/exports", token=lead)["exports"], "the export")
+    call("DELETE", f"{path}/versions/v1/exports/jsonl", token=lead)
+    call("PUT", f"{path}/storage/rules", {"retention": {"export_days": 30}}, lead)
+
+
 def fill_folder(quorum, folder, options, version):
     with serving(quorum, folder, options):
         fill(folder, version)
-    if version == 90:
+    if version >= 90:
         with serving(quorum, folder, [*options, "--workers", "0"]):
             fill_trained(quorum, folder, options)
+    if version == 101:
+        variables = speech_stand_in.install(folder / "python", speech_stand_in.hear_short_sounds)
+        with serving(quorum, folder, [*options, "--private-models"], variables):
+            lead = call("POST", "/api/v1/session", {"name": "lead", "password": PASSWORD})["token"]
+            fill_judged(lead)
+            fill_captioned(lead)
+            fill_marked(lead)
 
 
 @contextlib.contextmanager
-def serving(quorum, folder, options):
-    server = serve(quorum, folder, options)
+def serving(quorum, folder, options, variables=None):
+    server = serve(quorum, folder, options, variables or {})
     try:
         yield
     finally:
@@ -279,17 +362,17 @@ def serving(quorum, folder, options):
         server.wait()
 
 
-def record_rows(quorum, folder, options):
-    """Writes the data files of schema 81's versions, by project and version."""
+def record_rows(quorum, folder, options, schema):
+    """Writes the data files of a schema's recorded versions, by project and version."""
     exports = {}
-    for name in ("Grown/v1", "Grown/v2", "Sampled/v1", "Discarded/v1", "Erased/v1"):
+    for name in RECORDED_VERSIONS[schema]:
         project, version = name.split("/")
         out = folder / f"{project}-{version}"
         subprocess.run([quorum, "export", "--data", folder, *options, "--project", project, "--version", version,
                         "--format", "jsonl", "--columns", "annotators,soft-labels", "--fail-on", "none", "--out", out],
                        check=True)
         exports[name] = {path.name: path.read_text() for path in sorted(out.glob("data/*.jsonl"))}
-    target = HERE / f"schema-81.{'postgres' if options else 'sqlite'}.rows.json.gz"
+    target = HERE / f"schema-{schema}.{'postgres' if options else 'sqlite'}.rows.json.gz"
     target.write_bytes(gzip.compress(json.dumps(exports).encode(), mtime=0))
 
 
@@ -306,8 +389,8 @@ def main():
             # Most tables and indexes are empty, and each takes a page.
             database.execute("PRAGMA page_size = 1024")
             database.execute(f"VACUUM INTO '{target}'")
-        if version == "81":
-            record_rows(quorum, folder, [])
+        if int(version) in RECORDED_VERSIONS:
+            record_rows(quorum, folder, [], int(version))
     url = os.environ.get("QUORUM_TEST_POSTGRES")
     if not url:
         return
@@ -319,8 +402,8 @@ def main():
         subprocess.run(["psql", fixture, "--quiet", "--command=DELETE FROM session"], check=True)
         dump = subprocess.run(["pg_dump", "--no-owner", "--inserts", fixture], check=True, capture_output=True)
         (HERE / f"schema-{version}.postgres.sql.gz").write_bytes(gzip.compress(dump.stdout, mtime=0))
-        if version == "81":
-            record_rows(quorum, folder, ["--database", fixture])
+        if int(version) in RECORDED_VERSIONS:
+            record_rows(quorum, folder, ["--database", fixture], int(version))
         subprocess.run(["psql", url, "--quiet", "--command=DROP DATABASE quorum_fixture"], check=True)
 
 
