@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from support.browser import PATIENCE, pace_repeated_keys
+from support.browser import PATIENCE, act_like_a_person
 from support.browser_contexts import ContextPool
 from support.crew import running_crew
 from support.exports import FORMATS, LABELS, label_project, manifest_of, speech_uploads, text_uploads
@@ -162,7 +162,7 @@ def new_page(browser_contexts):
         defaults = {"viewport": {"width": 1280, "height": 900}, "locale": "en-US"}
         page = browser_contexts.open_page(base, defaults | options, is_fresh)
         page.set_default_timeout(PATIENCE)
-        pace_repeated_keys(page)
+        act_like_a_person(page)
         page.complaints = []
         page.expected = []
         page.on("console", lambda message: _note(page, message.type, message.text))

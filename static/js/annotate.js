@@ -25,12 +25,13 @@ import { UNDO_KEYS } from "./keys/actions.js";
 import { bindKey, keyHint, openShortcuts } from "./keys/keys.js";
 import { usePreferencesOf } from "./keys/preferences.js";
 import { editCut } from "./player/cut-editor.js";
+import { redirect } from "./readiness.js";
 
 const path = `/projects/${encodeURIComponent(projectIdFromURL())}`;
 const { session, loading } = await Session.openWith(path);
 const { api, user, notice } = session;
 const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
-if (project && !mayOpen(project, "annotate")) location.replace(pageURL(project, "progress"));
+if (project && !mayOpen(project, "annotate")) redirect(pageURL(project, "progress"));
 else if (project) start();
 
 function start() {

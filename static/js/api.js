@@ -1,5 +1,6 @@
 import { language } from "./i18n/language.js";
 import { t } from "./i18n/messages.js";
+import { track, trackedFetch } from "./readiness.js";
 
 /** An error response from the server, or a network failure. */
 export class APIError extends Error {
@@ -138,7 +139,7 @@ export class API {
     let response;
     try {
       const headers = { "Quorum-Language": language, ...options.headers };
-      response = await fetch(url, { credentials: "same-origin", ...options, headers });
+      response = await trackedFetch(url, { credentials: "same-origin", ...options, headers });
     } catch {
       throw new APIError(0, UNREACHABLE);
     }
@@ -156,7 +157,7 @@ export class API {
 
 /** Uses `XMLHttpRequest`, because `fetch` has no upload progress. Returns the request once it has succeeded. */
 export function sendWithProgress(method, url, { headers = {}, body, onSent, onLoggedOut }) {
-  return new Promise((resolve, reject) => {
+  return track(new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     request.open(method, url);
     const all = { "X-Quorum-Request": "1", "Quorum-Language": language, ...headers };
@@ -170,7 +171,7 @@ export function sendWithProgress(method, url, { headers = {}, body, onSent, onLo
       reject(parseProblem(status, request.responseText));
     });
     request.send(body);
-  });
+  }));
 }
 
 async function withETag(response) {

@@ -7,6 +7,7 @@ import { byId } from "./dom.js";
 import { setTitle, showHeader } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
 import { joinedURL } from "./people/join-requests.js";
+import { redirect } from "./readiness.js";
 import { Notice } from "./ui/notice.js";
 
 /** The provider's error codes that have a message (RFC 6749, section 4.1.2.1). */
@@ -34,10 +35,10 @@ async function finish() {
   try {
     if (state.startsWith("connect.")) {
       await api.post("/identities", request);
-      location.replace("/account");
+      redirect("/account");
     } else {
       const { project, next } = await api.post("/login/answer", request);
-      location.replace(project ? await joinedURL(api, project) : sameOriginURL(next).href);
+      redirect(project ? await joinedURL(api, project) : sameOriginURL(next).href);
     }
   } catch (error) {
     showError(error.message);

@@ -2,6 +2,7 @@ import { providerButton, sameOriginURL } from "./account/provider.js";
 import { byId } from "./dom.js";
 import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
+import { redirect } from "./readiness.js";
 import { Form } from "./ui/form.js";
 
 const api = openPublicPage(t("login.title"));
@@ -41,5 +42,5 @@ async function showLoginMethods() {
 
 async function redirectIfSetupNeeded() {
   const { needed } = await api.get("/setup").catch(() => ({ needed: false }));
-  if (needed) location.replace("/setup");
+  if (needed) redirect("/setup");
 }

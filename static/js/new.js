@@ -15,6 +15,7 @@ import { proposeForm, templateFor, withTools } from "./new/proposed-form.js";
 import { keepChoices, keepFiles, keptSetup } from "./new/setup-draft.js";
 import { SetupForm } from "./new/setup-form.js";
 import { ALONE } from "./projects/quorums.js";
+import { redirect } from "./readiness.js";
 import { dropZone } from "./ui/drop-zone.js";
 import { shownName } from "./ui/folders.js";
 import { Notice } from "./ui/notice.js";
@@ -27,7 +28,7 @@ const SETUP = "?setup";
 const session = await Session.open();
 const { api } = session;
 const notice = new Notice(byId("notice"));
-if (!session.isAdmin) location.replace("/");
+if (!session.isAdmin) redirect("/");
 setTitle(t("projects.new"));
 usePreferencesOf(session.user);
 /** @type {string[]} */

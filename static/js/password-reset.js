@@ -3,6 +3,7 @@
 import { byId } from "./dom.js";
 import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
+import { redirect } from "./readiness.js";
 import { Form } from "./ui/form.js";
 import { Notice } from "./ui/notice.js";
 
@@ -19,7 +20,7 @@ new Form(byId("reset"), {
   check: () => (inputs.password.value === inputs.repeated.value ? null : ["repeated", t("password.mismatch")]),
   async submit() {
     await api.post("/reset-link/password", { token, password: inputs.password.value });
-    location.replace("/");
+    redirect("/");
   },
 });
 await notice.loading(async () => {

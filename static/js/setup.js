@@ -3,6 +3,7 @@
 import { byId } from "./dom.js";
 import { openPublicPage } from "./frame/header.js";
 import { t } from "./i18n/messages.js";
+import { redirect } from "./readiness.js";
 import { Form } from "./ui/form.js";
 
 const api = openPublicPage(t("setup.title"));
@@ -30,5 +31,5 @@ redirectIfSetUp();
 
 async function redirectIfSetUp() {
   const { needed } = await api.get("/setup").catch(() => ({ needed: true }));
-  if (!needed) location.replace("/login");
+  if (!needed) redirect("/login");
 }

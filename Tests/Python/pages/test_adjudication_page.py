@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, log_in
+from support.browser import NARROW, WIDE, faults_of, hold_requests, log_in
 from support.forms import FormTeam, choice
 from support.review import Project
 from support.server import PASSWORD, wait_for
@@ -114,10 +114,8 @@ def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab"})
     page = new_page(site.base, viewport=WIDE)
-    listings, decisions = [], []
-    first = f"**/adjudication?limit=1&task={project.tasks()[0]['id']}"
-    page.route(first, lambda route: listings.append(route))  # noqa: PLW0108
-    page.route("**/tasks/*/adjudication", lambda route: decisions.append(route))  # noqa: PLW0108
+    listings = hold_requests(page, f"**/adjudication?limit=1&task={project.tasks()[0]['id']}")
+    decisions = hold_requests(page, "**/tasks/*/adjudication")
     log_in(page, "lead", f"/projects/{project.id}/review?show=contested&task={project.tasks()[1]['id']}")
     expect(task_text(page, "second text")).to_be_visible()
     page.keyboard.press("1")

@@ -15,11 +15,12 @@ OFFLINE = "net::ERR_INTERNET_DISCONNECTED"
 def open_desk(new_page, team: Team, name: str):
     page = new_page(team.site.base)
     log_in(page, name, f"/annotate/{team.id}")
-    expect(page.locator("#answer-form")).to_be_visible()
     return page
 
 
 def delay(page, milliseconds: int) -> None:
+    """Slows down the page's requests, and lets the keyboard type ahead of them."""
+    page.can_be_ready = False
     devtools = page.context.new_cdp_session(page)
     devtools.send("Network.enable")
     conditions = {"offline": False, "latency": milliseconds, "downloadThroughput": -1, "uploadThroughput": -1}
@@ -86,10 +87,7 @@ def test_ten_answers_offline_and_back(site, new_page):
     team = spoken_team(site, "ada", 12)
     page = new_page(site.base)
     page.expected.append(OFFLINE)
-    loaded = set()
-    page.on("requestfinished", lambda request: request.url.endswith(("/audio", "/peaks")) and loaded.add(request.url))
     log_in(page, "ada", f"/annotate/{team.id}")
-    wait_for(lambda: page.evaluate("true") and len(loaded) >= 20, "ten recordings and their waveforms")
     page.context.set_offline(True)
     for number in range(10):
         expect(page.locator("#player .play")).to_be_enabled()
@@ -109,8 +107,6 @@ def test_unsent_answers_survive_an_expired_session_and_are_sent_once_by_two_tabs
     team = Team(site, ["ada"], tasks=4)
     page = open_desk(new_page, team, "ada")
     page.expected.append("401")
-    # Otherwise a request for the task's context could notice the expiry before the answer is given.
-    page.wait_for_load_state("networkidle")
     page.context.clear_cookies()
     page.keyboard.press("2")
     page.wait_for_url("**/login*")
@@ -126,7 +122,6 @@ def test_several_requests_that_find_the_session_expired_lead_to_the_login_page(s
     team = Team(site, ["ada"], tasks=4)
     page = open_desk(new_page, team, "ada")
     page.expected.append("401")
-    page.wait_for_load_state("networkidle")
     page.context.clear_cookies()
     # Showing the next task makes two requests of its own.
     page.keyboard.press("Escape")

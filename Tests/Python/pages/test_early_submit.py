@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from support.browser import log_in
+from support.browser import hold_requests, log_in
 from support.program import REPOSITORY
 from support.server import PASSWORD
 
@@ -24,21 +24,21 @@ def without_scripts(page):
     """Returns the addresses that the page requests from now on."""
     addresses = []
     page.route("**/*.js", lambda route: route.fulfill(content_type="text/javascript", body=""))
+    page.can_be_ready = False
     page.on("request", lambda request: addresses.append(request.url))
     return addresses
 
 
 def test_an_early_login_can_be_repeated_once_the_scripts_arrive(site, new_page):
     page = new_page(site.base)
-    held = {}
-    page.route("**/login.js", lambda route: held.update(script=route))
+    held = hold_requests(page, "**/login.js")
     page.goto("/login", wait_until="commit")
     page.locator("#name").fill("lead")
     page.locator("#password").fill(PASSWORD)
     page.locator("#password").press("Enter")
     assert page.evaluate("location.search") == ""
 
-    held["script"].continue_()
+    held[0].continue_()
     page.get_by_role("button", name="Log in").click()
     page.wait_for_url(site.base + "/")
 

@@ -129,7 +129,6 @@ def test_the_page_of_contested_tasks_marks_only_what_it_shows_as_seen(site, new_
     link = f"&task={ids[0]}" if links_to_open_task else ""
     log_in(page, name, f"/projects/{project.id}/review?show=contested{link}")
     expect(page.locator(".passage")).to_have_text("text 0")
-    page.wait_for_load_state("networkidle")
     for task in ids[1:]:
         site.lead.call("POST", f"/api/v1/tasks/{task}/adjudication", {"action": "more_votes", "votes": 1})
     assert project.call("GET", "/tasks-left", by=site.visitor.log_in(name))["min"] == len(ids) - 1

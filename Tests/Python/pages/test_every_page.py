@@ -15,7 +15,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.agent_runs import agent_project
-from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in
+from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in, wait_until_ready
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.evaluations import create_evaluated_project
 from support.judged_chats import create_judged_projects
@@ -26,7 +26,7 @@ from support.sample_projects import create_model_project, create_sample_projects
 from support.site import running_site
 from support.speech_states import STATES, create_speech_project, serve_with_places, show_state
 
-BROWSER = {"viewport": WIDE, "reduced_motion": "reduce"}
+BROWSER = {"viewport": WIDE}
 FOLDER = os.environ.get("QUORUM_SCREENSHOTS")
 # For each locale, the windows and colour schemes to try. German has the longest words, and Arabic is right to left.
 VIEWS = {"en-US": [(WIDE, "light"), (NARROW, "dark")], "ar": [(WIDE, "dark"), (NARROW, "light")]}
@@ -137,16 +137,6 @@ DIALOGS = {
     "train-anyway": ("speech-gate", "speech.anyway"),
 }
 
-# Counts the requests in flight. Playwright's "networkidle" never comes on a page with an event stream.
-COUNT_REQUESTS = """{
-  const original = window.fetch;
-  window.pendingRequests = 0;
-  window.fetch = (...args) => {
-    window.pendingRequests += 1;
-    return original(...args).finally(() => setTimeout(() => (window.pendingRequests -= 1), 100));
-  };
-}"""
-
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
@@ -202,7 +192,6 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
 
 def open_scene(page, site, scene, projects):
     name, address, marker = SCENES[scene]
-    page.add_init_script(COUNT_REQUESTS)
     if scene.startswith("speech-"):
         show_state(page, site, projects["whisper"], scene.removeprefix("speech-"))
     if scene == "desk-places":
@@ -226,7 +215,8 @@ def open_scene(page, site, scene, projects):
 
 
 def check(page, name, locale, full_page=True):
-    page.wait_for_function("() => pendingRequests === 0 && document.fonts.status === 'loaded'")
+    wait_until_ready(page)
+    page.evaluate("document.fonts.ready.then(() => {})")
     faults = {}
     # Pages take turns, so that axe-core sees the parts that they share in both colour schemes.
     audited = VIEWS[locale][len(name) % 2]

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, go_to, log_in
+from support.browser import NARROW, WIDE, faults_of, go_to, hold_requests, log_in
 from support.review import Project
 from support.server import PASSWORD
 
@@ -46,13 +46,6 @@ def choose_filter(page, name: str) -> None:
     button = page.get_by_role("group", name="What to review").get_by_role("button", name=name)
     button.click()
     expect(button).to_have_attribute("aria-pressed", "true")
-
-
-def hold(page, pattern: str) -> list:
-    """Returns the routes of the requests that match, which wait until the test answers them."""
-    routes = []
-    page.route(pattern, lambda route, _request: routes.append(route))
-    return routes
 
 
 def press_twice(page, key: str, event: dict, next_text: str) -> None:
@@ -273,7 +266,7 @@ def test_a_doubled_key_discards_one_task(site, new_page):
 def test_undoing_a_decision_that_fails_leaves_the_one_before_it(site, new_page):
     project = contested(site, 3)
     page = open_inbox(site, new_page, project, "?show=contested")
-    task, held = page.locator("#answer"), hold(page, f"**/tasks/{project.tasks()[1]['id']}/adjudication")
+    task, held = page.locator("#answer"), hold_requests(page, f"**/tasks/{project.tasks()[1]['id']}/adjudication")
     for number in range(2):
         expect(task).to_contain_text(f"Text {number}.")
         page.keyboard.press("1")
@@ -294,7 +287,7 @@ def test_a_spot_check_that_fails_late_says_so_and_leaves_the_open_item(site, new
     project.import_answers({"Settled": "aa"})
     project.call("PUT", "/spot-checks/share", {"share": 1})
     page = open_inbox(site, new_page, project)
-    task, held = page.locator("#answer"), hold(page, "**/spot-check")
+    task, held = page.locator("#answer"), hold_requests(page, "**/spot-check")
     page.locator("#inbox [data-kind='spot_check']").click()
     expect(task).to_contain_text("Settled")
     page.locator("#submit").click()

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, WIDE, faults_of, log_in
+from support.browser import NARROW, WIDE, faults_of, hold_requests, log_in
 from support.planning import Project, sqlite_team  # noqa: F401
 from support.savings import import_reviews, reviews, work
 
@@ -68,7 +68,7 @@ def test_a_large_project_shows_a_sample_while_all_of_it_is_measured(sqlite_team,
     project = Project(sqlite_team)
     import_reviews(project, reviews(5001))
     page = new_page(project.site.base)
-    page.route("**/model/report", lambda route: None)  # Holds the request until the route is removed.
+    hold_requests(page, "**/model/report")
     log_in(page, "lead", f"/projects/{project.id}/model")
     savings = page.locator("#savings")
     expect(savings).to_contain_text("This is a sample of 2,000 tasks")

@@ -7,7 +7,7 @@ import pytest
 import soundfile
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import log_in, wait_until_ready
 from support.cuts import bursts, current_tasks, download, samples_of
 
 RATE = 16_000
@@ -133,9 +133,7 @@ def test_spectrogram_shows_the_frequency_of_a_tone(site, new_page):
 
 def test_held_tasks_play_offline(desk):
     desk.expected.append("ERR_INTERNET_DISCONNECTED")
-    last = desk.tasks[-1]
-    until(desk, f"performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/{last['id']}/audio'))")
-    desk.wait_for_load_state("networkidle")
+    wait_until_ready(desk)
     desk.context.set_offline(True)
     for task in desk.tasks[2:]:
         desk.keyboard.type("offline")

@@ -8,7 +8,6 @@ import random
 from itertools import product
 
 import pytest
-from playwright.sync_api import expect
 
 from support.browser import log_in
 from support.desk import Team
@@ -190,7 +189,6 @@ def test_what_is_stored_is_what_the_screen_showed(site, new_page, screen, shape,
     page = new_page(site.base, viewport={"width": 1366, "height": 640})
     page.add_init_script(WATCH_CANVASES + WATCH_REQUESTS)
     log_in(page, person, address)
-    expect(page.locator("#answer-form")).to_be_visible()
     shown = int(page.locator("#answer-form").get_attribute("data-task"))
     # A group's texts are listed, and none of them is the screen's task.
     task = next(each for each in project.tasks() if shown in (each["id"], 0))

@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import hold_requests, log_in
 from support.export_page import export_row, open_version
 from support.version_history import two_versions
 
@@ -64,7 +64,7 @@ def test_a_saved_tag_is_not_unsaved_input_while_the_page_reloads(history, new_pa
     page = new_page(history.lead.base)
     log_in(page, "lead", "/projects/1/export")
     open_version(page, "v1", "Tags")
-    page.route("**/version-jobs", lambda route: None)
+    hold_requests(page, "**/version-jobs")
     with page.expect_response("**/tags"):
         page.keyboard.type("prod\n")
     expect(page.get_by_label("Tag", exact=True)).to_have_value("")

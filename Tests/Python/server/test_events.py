@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import PATIENCE, log_in
+from support.browser import PATIENCE, log_in, wait_until_ready
 from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, wait_for
 
 TEXT = "\n\n".join(f"Passage {n} is about the weather, which was as it was. " * 4 for n in range(3))
@@ -192,7 +192,7 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     # This page does not request the progress, so it cannot use up the route below.
     page.get_by_role("link", name="Settings", exact=True).click()
     expect(page).to_have_url(re.compile("/settings$"))
-    page.wait_for_load_state()
+    wait_until_ready(page)
     page.clock.pause_at(page.evaluate("Date.now()") + PATIENCE)
 
     def answer_meanwhile(route):

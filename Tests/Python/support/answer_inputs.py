@@ -2,8 +2,6 @@
 
 import json
 
-from playwright.sync_api import expect
-
 from support.browser import log_in
 from support.server import wait_for
 
@@ -19,7 +17,6 @@ def text_project(site, name: str, rows: list[str] | list[dict], **settings) -> d
 
 def open_desk(page, project: dict, name: str):
     log_in(page, name, f"/annotate/{project['id']}")
-    expect(page.locator(".answer-input")).to_be_visible()
     return page
 
 

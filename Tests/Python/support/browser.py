@@ -12,6 +12,9 @@ PATIENCE = int(os.environ.get("QUORUM_TEST_PATIENCE", PATIENCE_SECONDS * 1000))
 WIDE = {"width": 1440, "height": 900}
 NARROW = {"width": 360, "height": 740}
 
+# Matches once the page is ready (static/js/readiness.js), and in any document that has none of Quorum's scripts.
+READY = "html[data-ready] > body, html:not(:has(script[src^='/static/'])) > body"
+
 FIND_VIOLATIONS = """async () => {
   // To preload style sheets, axe writes inline styles, which the content security policy reports.
   const { violations } = await axe.run({ resultTypes: ["violations"], preload: { assets: ["media"] } });
@@ -64,6 +67,7 @@ def log_in_by_form(page, name: str, destination: str) -> None:
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Log in").click()
     page.wait_for_url(lambda url: urlsplit(url).path == destination)
+    wait_until_ready(page)
 
 
 def log_out(page) -> None:
@@ -75,9 +79,11 @@ def go_to(page, place: str, tab: str = "") -> None:
     """Follows the navigation of a project."""
     with page.expect_navigation():
         page.get_by_role("navigation", name="Project").get_by_role("link", name=place).click()
+    wait_until_ready(page)
     if tab:
         with page.expect_navigation():
             page.get_by_role("navigation", name=place).get_by_role("link", name=tab, exact=True).click()
+        wait_until_ready(page)
 
 
 def open_finding(page, name: str):
@@ -88,7 +94,7 @@ def open_finding(page, name: str):
 
 def more_actions(page, name: str) -> None:
     """Chooses from the menu of the Tasks page."""
-    page.locator("#table tbody tr").first.wait_for()
+    wait_until_ready(page)
     page.get_by_role("button", name="More actions").click()
     page.locator("#tools .menu").get_by_role("button", name=name).click()
 
@@ -110,19 +116,49 @@ def layout_faults_of(page) -> list[str]:
     return page.evaluate(FIND_LAYOUT_FAULTS)
 
 
-def pace_repeated_keys(page) -> None:
-    """Makes `page.keyboard.press` leave a person's pause before it repeats a key that answers or skips.
+def wait_until_ready(page) -> None:
+    """Waits until the page has drawn itself and has no request open, unless `page.can_be_ready` is false."""
+    if page.can_be_ready:
+        page.locator(READY).wait_for(state="attached")
 
-    The pages take a quicker repeat for an accident, so a test would otherwise pass only on a slow machine.
+
+def hold_requests(page, pattern: str) -> list:
+    """Returns the routes of the requests that match, which stay open until the test answers them."""
+    routes = []
+    page.route(pattern, lambda route, _request: routes.append(route))
+    page.can_be_ready = False
+    return routes
+
+
+def act_like_a_person(page) -> None:
+    """Makes `goto` and `reload` return when the page is ready, and the keyboard wait for that before it types.
+
+    `keyboard.press` also pauses before it repeats a key that answers or skips. The pages take a quicker repeat for an
+    accident, so a test would otherwise pass only on a slow machine.
     """
-    press, last_key = page.keyboard.press, None
+    press, type_text, last_key = page.keyboard.press, page.keyboard.type, None
 
-    def paced(key: str, **options) -> None:
+    def paced_press(key: str, **options) -> None:
         nonlocal last_key
+        wait_until_ready(page)
         name = key.rpartition("+")[2]
         if name == last_key and (name.isdigit() or name in ("Enter", "Escape")):
             page.wait_for_timeout(520 if name == "Escape" else 220)
         last_key = name
         press(key, **options)
 
-    page.keyboard.press = paced
+    def type_when_ready(text: str, **options) -> None:
+        wait_until_ready(page)
+        type_text(text, **options)
+
+    def until_ready(navigate):
+        def navigate_and_wait(*arguments, **options):
+            response = navigate(*arguments, **options)
+            wait_until_ready(page)
+            return response
+
+        return navigate_and_wait
+
+    page.can_be_ready = True
+    page.keyboard.press, page.keyboard.type = paced_press, type_when_ready
+    page.goto, page.reload = until_ready(page.goto), until_ready(page.reload)

@@ -23,9 +23,7 @@ SELECT = """(text, { start, end }) => {
 
 
 def open_form(page, name: str, project: int):
-    """Logs in and waits for the first task on the desk."""
     log_in(page, name, f"/annotate/{project}")
-    expect(page.locator(".form-slot").first).to_be_visible()
     return page
 
 

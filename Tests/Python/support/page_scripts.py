@@ -14,7 +14,7 @@ Object.defineProperty(globalThis, "localStorage", { value: { getItem: () => null
 const get = (_, key) => (key === "querySelectorAll" ? () => [] : inert);
 const inert = new Proxy(() => {}, { get, apply: () => inert });
 globalThis.document = globalThis.addEventListener = inert;
-globalThis.fetch = async (url) => ({ json: () => JSON.parse(readFileSync(url)) });
+globalThis.fetch = async (url) => new Response(readFileSync(url));
 
 const [url, code, inputs] = JSON.parse(readFileSync(0));
 const [module, call] = [await import(url), eval(code)];

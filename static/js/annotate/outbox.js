@@ -1,4 +1,5 @@
 import { API, APIError, UNREACHABLE } from "../api.js";
+import { track } from "../readiness.js";
 import { OutboxStorage } from "./outbox-storage.js";
 
 const INITIAL_DELAY_MS = 1_000;
@@ -116,7 +117,7 @@ export class Outbox extends EventTarget {
     const sendNext = () => this.#sendNext(failedTasks);
     try {
       // One tab sends at a time, which keeps the order. Browsers offer locks only over HTTPS and on localhost.
-      while (this.#next(failedTasks)) await (navigator.locks?.request(this.#lockName, sendNext) ?? sendNext());
+      while (this.#next(failedTasks)) await track(navigator.locks?.request(this.#lockName, sendNext) ?? sendNext());
       this.error = null;
     } catch (error) {
       this.error = error;

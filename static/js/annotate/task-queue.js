@@ -1,3 +1,5 @@
+import { trackedFetch } from "../readiness.js";
+
 /**
  * @typedef {object} HeldTask
  * @property {number} assignment
@@ -106,7 +108,7 @@ export class TaskQueue extends EventTarget {
       keepalive: true,
     };
     // If this fails, the leases expire instead.
-    await fetch(this.#api.url(`${this.#path}/release`), request).catch(() => {});
+    await trackedFetch(this.#api.url(`${this.#path}/release`), request).catch(() => {});
   }
 
   /** Adopts the server's list. The first task stays, because the user is working on it, and so does the order. */

@@ -5,6 +5,7 @@ import { actionButton, element, svgElement } from "../dom.js";
 import { holdsFiles } from "../fields/values.js";
 import { language } from "../i18n/language.js";
 import { t } from "../i18n/messages.js";
+import { trackedFetch } from "../readiness.js";
 import { staticURL } from "../static-url.js";
 
 export const TEMPLATES = {
@@ -59,7 +60,7 @@ function translate(plan, texts) {
 
 /** @param {string} name */
 async function load(name) {
-  const response = await fetch(staticURL(`gallery/${name}`)).catch(() => null);
+  const response = await trackedFetch(staticURL(`gallery/${name}`)).catch(() => null);
   if (!response?.ok) throw new Error(UNREACHABLE);
   const content = await response.blob();
   return new File([content], name, { type: content.type });

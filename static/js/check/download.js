@@ -4,6 +4,7 @@ import { element, flexRow, saveFile } from "../dom.js";
 import { FULL_EXTENSION } from "../file-patterns.js";
 import { formatCount, formatList } from "../i18n/format.js";
 import { hasMessage, t } from "../i18n/messages.js";
+import { trackedFetch } from "../readiness.js";
 import { headingOf, splitWord } from "../report/problem-text.js";
 import { verdict } from "../ui/status.js";
 import { tar } from "../ui/tar.js";
@@ -87,7 +88,7 @@ export async function saveDownload(context, check, { files }) {
   }
   const members = [];
   for (const path of files) {
-    const response = await fetch(resultURL(context, path));
+    const response = await trackedFetch(resultURL(context, path));
     if (!response.ok) throw new Error(t("check.download.failed"));
     members.push({ path: path.replace(CLEAN_FOLDER, ""), file: new File([await response.blob()], baseName(path)) });
   }

@@ -1,4 +1,5 @@
 import { element } from "../dom.js";
+import { track } from "../readiness.js";
 import { staticURL } from "../static-url.js";
 
 /** @type {Map<string, Promise<unknown>>} */
@@ -18,5 +19,5 @@ export function loadVendored(path) {
   });
   loads.set(path, loading);
   loading.catch(() => loads.delete(path));
-  return loading;
+  return track(loading);
 }

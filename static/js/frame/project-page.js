@@ -1,6 +1,7 @@
 import { APIError } from "../api.js";
 import { byId, element, projectIdFromURL } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { redirect } from "../readiness.js";
 import { menu } from "../ui/menu.js";
 import { archivedNotice } from "./archived-notice.js";
 import { accountLinks, setTitle, showHeader } from "./header.js";
@@ -34,7 +35,7 @@ export async function openProjectPage(name, build) {
   const { api, notice } = session;
   const project = await loading.catch((error) => notice.showError(error, () => location.reload()));
   if (!project) return;
-  if (!mayOpen(project, name)) return location.replace(homeURL(project));
+  if (!mayOpen(project, name)) return redirect(homeURL(project));
   const nav = showFrame(session, project, name);
   if (project.archived_at) byId("notice").before(archivedNotice(api, project));
   // The numbers are only a hint, and the page's own requests report a lost connection.

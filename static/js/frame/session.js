@@ -2,6 +2,7 @@ import { confirmLogOut } from "../annotate/log-out.js";
 import { API } from "../api.js";
 import { byId } from "../dom.js";
 import { t } from "../i18n/messages.js";
+import { track } from "../readiness.js";
 import { guardDialogs } from "../ui/dialog-escape.js";
 import { Notice } from "../ui/notice.js";
 import { showToast } from "../ui/toast.js";
@@ -69,7 +70,7 @@ async function fetchSession(api) {
     return await api.get("/session");
   } catch (error) {
     // The redirect to the login page has started. Never resolve, so that the rest of this page does not run.
-    if (error.status === 401) return new Promise(() => {});
+    if (error.status === 401) return track(new Promise(() => {}));
     new Notice(byId("notice")).showError(error, () => location.reload());
     throw error;
   }

@@ -2,6 +2,7 @@
 // `{{name}}` is a placeholder, and a message that depends on `count` has a key for each plural form, such as `_one`.
 // A text without a translation is shown in English. Importing this module also translates the page's static text.
 
+import { trackedFetch } from "../readiness.js";
 import { staticURL } from "../static-url.js";
 import { direction, isolate, language, locale } from "./language.js";
 
@@ -69,7 +70,7 @@ function display(value) {
  * @returns {Promise<{english: Catalogue, translated: Catalogue}>}
  */
 export async function loadCatalogues(folder) {
-  const load = async (/** @type {string} */ tag) => (await fetch(staticURL(`${folder}/${tag}.json`))).json();
+  const load = async (/** @type {string} */ tag) => (await trackedFetch(staticURL(`${folder}/${tag}.json`))).json();
   const loadingEnglish = load("en");
   const loadingTranslated = language === "en" ? loadingEnglish : load(language);
   const [english, translated] = await Promise.all([loadingEnglish, loadingTranslated]);

@@ -1,6 +1,7 @@
 // Keeps an unfinished set-up through a reload: its choices in the tab, and its files in the browser's database.
 
 import { FILE_DATABASE } from "../frame/leftovers.js";
+import { track } from "../readiness.js";
 import { packed } from "../ui/folders.js";
 
 /** @typedef {import("./dropped-files.js").Dropped} Dropped */
@@ -37,7 +38,7 @@ export async function keptSetup() {
 
 /** @type {(ask: (store: IDBObjectStore) => IDBRequest) => Promise<any>} null if the browser refuses, as when it is full */
 function inDatabase(ask) {
-  return new Promise((resolve) => {
+  return track(new Promise((resolve) => {
     const opening = indexedDB.open(FILE_DATABASE);
     opening.addEventListener("upgradeneeded", () => opening.result.createObjectStore("files"));
     opening.addEventListener("error", () => resolve(null));
@@ -48,5 +49,5 @@ function inDatabase(ask) {
       transaction.addEventListener("abort", () => resolve(null));
       opening.result.close();
     });
-  });
+  }));
 }

@@ -1,4 +1,5 @@
 import { t } from "../i18n/messages.js";
+import { track } from "../readiness.js";
 import { staticURL } from "../static-url.js";
 
 const pending = new Map();
@@ -10,7 +11,7 @@ export function runInWorker(operation, request) {
   worker ??= startWorker();
   lastID += 1;
   worker.postMessage({ id: lastID, operation, request });
-  return new Promise((resolve, reject) => pending.set(lastID, { resolve, reject }));
+  return track(new Promise((resolve, reject) => pending.set(lastID, { resolve, reject })));
 }
 
 function startWorker() {
