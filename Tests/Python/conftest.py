@@ -24,6 +24,11 @@ from support.speech_projects import freeze_speech_projects
 from support.text_projects import freeze_text_projects
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
+# Starting processes, and the messages between them, take much of a test's CPU time.
+FEW_PROCESSES = [
+    "--disable-gpu", "--in-process-gpu", "--enable-features=NetworkServiceInProcess2",
+    "--disable-site-isolation-trials", "--process-per-site", "--renderer-process-limit=1",
+]
 # Keeps the real timer, because tests replace the page's clock. A keepalive request must leave before its page closes.
 DELAY_REQUESTS = """{
   const [send, later] = [fetch, setTimeout];
@@ -135,7 +140,7 @@ def chromium():
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=CHROMIUM,
-            args=["--no-sandbox", "--autoplay-policy=no-user-gesture-required"],
+            args=["--no-sandbox", "--autoplay-policy=no-user-gesture-required", *FEW_PROCESSES],
             slow_mo=400 if SLOWED == "test" else 0,
         )
         yield browser
@@ -159,7 +164,7 @@ def new_page(browser_contexts):
     pages = []
 
     def open_page(base: str, is_fresh: bool = False, **options):
-        defaults = {"viewport": {"width": 1280, "height": 900}, "locale": "en-US"}
+        defaults = {"viewport": {"width": 1280, "height": 900}, "locale": "en-US", "reduced_motion": "reduce"}
         page = browser_contexts.open_page(base, defaults | options, is_fresh)
         page.set_default_timeout(PATIENCE)
         act_like_a_person(page)

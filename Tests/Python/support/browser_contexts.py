@@ -1,6 +1,7 @@
 """Browser contexts that the tests of one file take turns with.
 
-A page loads over a hundred scripts, so a context that has them in its cache saves a third of a test's CPU time.
+A context that is used again has the pages' files in its cache. It also keeps its renderer process, which has loaded the
+fonts and compiled the scripts.
 """
 
 from collections import defaultdict
@@ -16,11 +17,13 @@ class ContextPool:
         self.browser, self.init_script = browser, init_script
         self.idle = defaultdict(list)
         self.keys = {}
+        self.blank_pages = {}
 
     def open_page(self, base: str, options: dict, is_fresh: bool):
         """Returns a page without cookies or stored data. With `is_fresh`, its context is new, and is not used again."""
         # Another server on the same port would have other recordings at the cached addresses.
-        key = None if is_fresh else (base, starts_by_port[urlsplit(base).port], repr(options))
+        is_reused = not is_fresh and base.startswith("http")
+        key = (base, starts_by_port[urlsplit(base).port], repr(options)) if is_reused else None
         if self.idle[key]:
             context = self.idle[key].pop()
             page = context.new_page()
@@ -40,8 +43,11 @@ class ContextPool:
         if key is None:
             context.close()
             return
+        if context not in self.blank_pages:
+            self.blank_pages[context] = _open_blank_page(context, key[0])
         for page in context.pages:
-            page.close()
+            if page != self.blank_pages[context]:
+                page.close()
         context.unroute_all(behavior="ignoreErrors")
         context.set_offline(False)
         context.clear_cookies()
@@ -51,3 +57,11 @@ class ContextPool:
         for contexts in self.idle.values():
             for context in contexts:
                 context.close()
+
+
+def _open_blank_page(context, base: str):
+    """Opens a page that keeps the site's renderer process alive. The page sends no request to the server."""
+    page = context.new_page()
+    page.route("**", lambda route: route.fulfill(content_type="text/html", body=""))
+    page.goto(base)
+    return page
