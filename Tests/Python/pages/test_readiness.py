@@ -12,7 +12,8 @@ from support.page_bundle import STATIC
 # Notes what the desk shows at the moment when it first says that it is ready.
 NOTE_FIRST_READY = """new MutationObserver(() => {
   if (!document.documentElement.hasAttribute("data-ready")) return;
-  window.firstReady ??= [document.querySelector(".passage")?.textContent, document.getElementById("answer-form").hidden];
+  const text = document.querySelector(".passage")?.textContent;
+  window.firstReady ??= [text, document.getElementById("answer-form").hidden];
 }).observe(document, { subtree: true, attributeFilter: ["data-ready"] });"""
 
 
