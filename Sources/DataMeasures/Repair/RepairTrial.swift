@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import TextSimilarity
 
 /// Finds out what the repair that a report offers would really do, so that the report promises no more than that.
 struct RepairTrial {

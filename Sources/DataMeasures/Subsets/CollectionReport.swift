@@ -117,7 +117,7 @@ package struct CollectionReport: GatedReport {
                 statement: name.isEmpty ? "the dataset without subsets is new" : "the subset '\(name)' is new")
         }
         let result = DataChange.rows.result(
-            of: [absent, new].filter { !$0.isEmpty }, overview: "the subsets are as before")
+            of: absent + new, overview: "the subsets are as before")
         let change = [result].accepting(whole.acceptances).acceptingAll(for: update?.reason)
         whole.comparison = ReportComparison(path: path, changes: change)
     }

@@ -1,5 +1,6 @@
 internal import DatasetReader
 internal import MapReduce
+internal import TextSimilarity
 
 extension Cleaning {
     /// Says that a row of a group has a trait.
