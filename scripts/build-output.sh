@@ -19,8 +19,25 @@ without_dependency_warnings() {
     done
 }
 
+# If a module is compiled file by file, SwiftPM prints each diagnostic once for every file. This keeps the first copy.
+without_repeated_diagnostics() {
+    local line is_repeat=
+    local -A seen
+    while IFS= read -r line || [ -n "$line" ]; do
+        case $line in
+            /*": error: "* | /*": warning: "* | /*": note: "* | "[#"*)
+                is_repeat=${seen[$line]:-}
+                seen[$line]=1
+                ;;
+            " "* | [0-9]*" |"* | "") ;;
+            *) is_repeat= ;;
+        esac
+        [ -n "$is_repeat" ] || printf '%s\n' "$line"
+    done
+}
+
 # summarise_progress SECONDS
-# Outside a terminal, SwiftPM prints a line for each of a thousand steps, and nothing while a large module compiles.
+# Into a pipe, SwiftPM prints a line for each of a thousand steps, and nothing while a large module compiles.
 # This prints one line every SECONDS instead. SwiftPM's total is left out, because the total grows with every module.
 summarise_progress() {
     local interval=$1 start=$SECONDS printed=$SECONDS progress=planning part line='' status=0

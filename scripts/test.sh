@@ -19,7 +19,7 @@ case ${1:-} in
     --quick) tier=quick marks="not slow" ;;
     --slow) tier=slow marks=slow ;;
 esac
-[ $tier = both ] || shift
+[ "$tier" = both ] || shift
 
 mapfile -t all_areas < <(dirname Tests/Python/*/test_*.py | sort -u | xargs basename --multiple)
 areas=("$@")
@@ -60,7 +60,7 @@ build() {
 # Runs one target at a time, so that each gets its own CPU time.
 swift_tests() {
     local area folder target status=0 TIMEFORMAT='%U %S'
-    [ $tier != quick ] || export QUORUM_TEST_QUICK=1
+    [ "$tier" != quick ] || export QUORUM_TEST_QUICK=1
     for area in "${areas[@]}"; do
         for folder in "Tests/Swift/$area"/*Tests; do
             [ -d "$folder" ] || continue
@@ -82,7 +82,7 @@ logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 trap 'exit 130' INT TERM
 
-if [ $tier != slow ]; then
+if [ "$tier" != slow ]; then
     phase "system packages" scripts/setup.sh system || finish_phases
     if [ $# = 0 ]; then phase "build and lint" build; else phase build build "$@"; fi || finish_phases
 fi

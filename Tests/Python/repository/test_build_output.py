@@ -21,6 +21,13 @@ def test_only_warnings_about_dependencies_are_dropped():
     assert filtered(f"printf '%s\\n' {lines}", "without_dependency_warnings quorum") == kept
 
 
+def test_each_diagnostic_is_shown_once():
+    first = ["/Table.swift:3:9: error: cannot find 'rows'", "  3 | print(rows)"]
+    second = ["/Table.swift:80:1: error: cannot find 'rows'", "80 | rows += 1"]
+    lines = " ".join(f'"{line}"' for line in [*first, *first, "[2/9] Compiling B", *second, *second])
+    assert filtered(f"printf '%s\\n' {lines}", "without_repeated_diagnostics") == [*first, "[2/9] Compiling B", *second]
+
+
 def test_a_log_gets_progress_during_a_long_step_and_every_error_whole():
     producer = "echo '[1/9] Compiling A'; echo '[2/9] Compiling B'; printf 'error: in'; sleep 3; printf ' two parts'"
     lines = filtered(producer, "summarise_progress 2")
