@@ -8,6 +8,7 @@ from random import Random
 
 import datasets
 import pytest
+import yaml
 
 from support.corpora import json_lines, write_folder
 from support.program import quorum_binary
@@ -134,6 +135,28 @@ def test_awkward_values_are_loaded_in_any_dialect(tmp_path, seed):
     files = {"train.csv": table(written[:24], **dialect), "test.csv": table(written[24:], **dialect)}
     assert not clean(tmp_path, {name: text.encode(encoding) for name, text in files.items()}, "--label", "none")
     assert load(tmp_path) == {"train": rows[:24], "test": rows[24:]}
+
+
+#: Names that YAML would take for another type, or that it has to escape.
+YAML_NAMES = ["no", "true", "False", "y", "1.10", "null", "~", "1:30", "2024-01-01", "0x1F", "<<", "=", "a: b #c",
+              "two\n---\nlines", "😀 é", "a\x01\x7f\x85\u2028\ufeffb", "long name " * 20 + "ends"]
+
+
+@pytest.mark.parametrize("name", ["train.csv", "train.jsonl"])
+def test_column_names_stay_text_in_the_card(tmp_path, name):
+    # The card declares types for codes and for keys that only a later split has, and missing values for the word None.
+    codes = [dict.fromkeys(YAML_NAMES, f"0{number + 1000}") for number in range(len(ROWS))]
+    rows = [row | codes[number] | {"no": "Mild" if number % 3 else "None"} for number, row in enumerate(ROWS)]
+    if name == "train.csv":
+        train, files = rows[:20], {name: table(rows[:20]), "test.csv": table(rows[20:])}
+    else:
+        train = [dict.fromkeys(YAML_NAMES) | row for row in ROWS[:20]]
+        files = {name: json_lines(*ROWS[:20]), "test.jsonl": json_lines(*rows[20:])}
+    clean(tmp_path, files, "--label", "label", "--text", "text")
+    header = (tmp_path / "clean/README.md").read_text().split("\n---\n")[0]
+    [config] = yaml.safe_load(header)["configs"]
+    assert [feature["name"] for feature in config["features"]] == ["text", "label", *YAML_NAMES]
+    assert load(tmp_path) == {"train": train, "test": rows[20:]}
 
 
 def test_types_hold_beyond_the_first_block_of_rows(tmp_path):
