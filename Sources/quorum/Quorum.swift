@@ -66,6 +66,6 @@ struct Quorum: AsyncParsableCommand {
         defer { withExtendedLifetime(parent) {} }
         if let help = DataCommandList.shortHelp(for: arguments) { return print(help) }
         let subcommands = ExportSubcommands.isNamed(by: arguments) ? ExportSubcommands.self : nil
-        await launch(arguments, parsedBy: subcommands) { try await $0.run(in: LocalService()) }
+        await launch(arguments, parsedBy: subcommands) { try await LocalService().run($0) }
     }
 }

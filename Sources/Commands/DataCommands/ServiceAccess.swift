@@ -57,15 +57,15 @@ protocol ServiceUsingCommand: ParsableCommand {
     func run(service: any ServiceAccess) async throws
 }
 
-extension ParsableCommand {
-    /// Runs a command of any kind, and passes the service to the commands that use it.
-    package func run(in service: any ServiceAccess) async throws {
-        if let command = self as? any ServiceUsingCommand {
-            try await command.run(service: service)
-        } else if var command = self as? any AsyncParsableCommand {
+extension ServiceAccess {
+    /// Runs a command of any kind, and passes this service to the commands that use it.
+    @MainActor package func run(_ command: sending any ParsableCommand) async throws {
+        if let command = command as? any ServiceUsingCommand {
+            try await command.run(service: self)
+        } else if var command = command as? any AsyncParsableCommand {
             try await command.run()
         } else {
-            var command = self
+            var command = command
             try command.run()
         }
     }

@@ -20,6 +20,6 @@ struct DataProgram: AsyncParsableCommand {
         LibraryThreads.limit()
         let arguments = Array(CommandLine.arguments.dropFirst())
         if let help = DataCommandList.shortHelp(for: arguments) { return print(help) }
-        await launch(arguments) { try await $0.run(in: AbsentService()) }
+        await launch(arguments) { try await AbsentService().run($0) }
     }
 }

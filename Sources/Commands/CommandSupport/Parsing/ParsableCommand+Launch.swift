@@ -19,9 +19,9 @@ extension ParsableCommand {
     /// After an error, the process exits with 1 for a failed gate, and with 2 for bad usage or input.
     ///
     /// - Parameter subcommands: The root that parses all arguments but the first, in place of the program.
-    package static func launch(
+    @MainActor package static func launch(
         _ arguments: [String], parsedBy subcommands: (any ParsableCommand.Type)? = nil,
-        run: (any ParsableCommand) async throws -> Void
+        run: @MainActor (sending any ParsableCommand) async throws -> Void
     ) async {
         let root = subcommands ?? Self.self
         do {
