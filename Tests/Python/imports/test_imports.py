@@ -17,7 +17,7 @@ from support.program import REPOSITORY, quorum_binary
 from support.recordings import recording
 from support.server import PATIENCE_SECONDS
 
-LABEL_STUDIO = REPOSITORY / "Tests" / "ImporterTests" / "Fixtures"
+LABEL_STUDIO = REPOSITORY / "Tests/Swift/imports/ImporterTests/Fixtures"
 
 
 @pytest.fixture

@@ -19,6 +19,8 @@ from support.server import wait_for
 from support.storage import ACCESS_KEY, SECRET_KEY
 from support.training import Voice, save_toy_whisper
 
+pytestmark = pytest.mark.slow(release=True)
+
 
 def commands(heading: str) -> list[str]:
     manual = (REPOSITORY / "docs/reference/operating/backup.md").read_text()

@@ -100,6 +100,7 @@ export class SpeechView {
 
   /** @param {import("./state.js").State} state */
   #show(state) {
+    const hadFocus = document.activeElement !== document.body;
     const leading = this.#chosen ?? dueStep(state);
     for (const [name, step] of Object.entries(this.#steps)) {
       step.show(state, name === leading);
@@ -108,13 +109,19 @@ export class SpeechView {
     }
     const [answer, sequel] = this.#steps[leading].headline(state);
     showHeadline(byId("headline"), answer, sequel);
+    // A later load can overtake the one that a button started, and is then the one that removes the button.
+    if (hadFocus) this.#recoverFocus();
   }
 
   /** @param {import("./state.js").StepName} [step] */
   async #refresh(step) {
     this.#chosen = step;
     await this.#page.notice.loading(() => this.load());
-    // The button that was pressed is gone, and the headline says what came of it.
+    this.#recoverFocus();
+  }
+
+  /** If the focused button is gone, moves the focus to the headline, which says what came of pressing the button. */
+  #recoverFocus() {
     if (document.activeElement === document.body) byId("headline").focus({ preventScroll: true });
   }
 }
