@@ -146,11 +146,10 @@ def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page)
     log_in(page, "lead", f"{team.path}/tasks?label=cat")
     more_actions(page, "Review one by one")
     dialog = page.get_by_role("dialog")
-    for index, keys in [(0, ["2", "Enter"]), (2, ["Alt+PageDown"]), (3, ["2", "Enter"])]:
+    for index, key in [(0, "2"), (2, "Alt+PageDown"), (3, "2")]:
         expect(dialog).to_contain_text(re.compile(rf"task {index + 1}\."))
         expect(dialog.locator(".label-choice:has(.dots)").get_by_role("radio")).to_have_value("cat")
-        for key in keys:
-            page.keyboard.press(key)
+        page.keyboard.press(key)
     expect(dialog).to_have_count(0)
     assert [task["consensus"]["label"] for task in team.tasks()] == ["dog", "dog", "cat", "dog"]
 
