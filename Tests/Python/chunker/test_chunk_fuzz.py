@@ -172,6 +172,7 @@ def test_damaged_files_are_survived(seeds, tmp_path):
     assert not troubles, "\n".join(troubles)
 
 
+@pytest.mark.slow
 def test_the_files_are_fine_before_they_are_damaged(seeds, tmp_path):
     for name, content in seeds.items():
         assert trouble(tmp_path / name, name, content, []) is None, name

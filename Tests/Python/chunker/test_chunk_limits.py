@@ -60,6 +60,7 @@ def test_limits_that_suffice_change_nothing(talk):
     assert done.returncode == 0, done.stderr
 
 
+@pytest.mark.slow
 def test_unclosed_caption_tags_stay_within_the_cpu_limit(tmp_path):
     path, unclosed = tmp_path / "talk.srt", "<a{\\" * 100_000
     path.write_text("1\n00:00:00,000 --> 00:00:01,000\n{\\an8}<i>hello</i>" + unclosed + "\n")

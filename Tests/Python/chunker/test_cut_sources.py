@@ -63,6 +63,7 @@ def manifest(folder, rows: list[dict]):
     return path
 
 
+@pytest.mark.slow
 def test_a_call_gives_tasks_of_one_side_each_which_stay_in_one_split(service, root, tmp_path):
     source = service.upload(root, CALL, "call.wav", channels="split")
     assert (source["cut"], source["channels"]) == ("pauses", "split")
@@ -86,6 +87,7 @@ def test_a_call_gives_tasks_of_one_side_each_which_stay_in_one_split(service, ro
         [row["start"] for row in rows[side::2]] for side in (0, 1)]
 
 
+@pytest.mark.slow
 def test_context_and_moved_cuts_stay_on_their_channel(service, request):
     chunking = {"min": 0.5, "max": 2, "pause": 0.3}
     root = service.project(request.node.name, kind="transcription", labels=[], chunking=chunking)
@@ -102,6 +104,7 @@ def test_context_and_moved_cuts_stay_on_their_channel(service, request):
     assert_true_to_the_call(service, new)
 
 
+@pytest.mark.slow
 def test_a_resumable_upload_can_stay_whole(service, root):
     fields = {"filename": "call.wav", "cut": "whole"}
     metadata = ",".join(f"{name} {base64.b64encode(text.encode()).decode()}" for name, text in fields.items())
@@ -149,6 +152,7 @@ def test_erasing_one_speaker_of_a_call_deletes_their_chunks_and_the_recording(se
     assert tasks_of(service, copy_of(service, root)) == []
 
 
+@pytest.mark.slow
 def test_a_recording_is_imported_once(service, root, tmp_path):
     for name in ("call.wav", "same.wav"):
         (tmp_path / name).write_bytes(CALL)
@@ -159,6 +163,7 @@ def test_a_recording_is_imported_once(service, root, tmp_path):
     assert_true_to_the_call(service, tasks_of(service, root))
 
 
+@pytest.mark.slow
 def test_clips_are_tasks_even_if_identical_or_uploaded_before(service, root, tmp_path):
     clips = {"first.wav": wav(SAMPLES[:, 0]), "second.wav": wav(prompt("vm-goodbye")), "broken.wav": bytes(99)}
     clips["twin.wav"] = clips["second.wav"]
@@ -175,6 +180,7 @@ def test_clips_are_tasks_even_if_identical_or_uploaded_before(service, root, tmp
     assert tasks_of(service, root) == tasks
 
 
+@pytest.mark.slow
 def test_a_recording_gets_the_segments_that_it_lacks(service, root, tmp_path):
     (tmp_path / "long.wav").write_bytes(wav(SAMPLES[:, 0]))
     for offsets in ([7, 0.5], [0.5, 11]):

@@ -75,6 +75,7 @@ def test_annotators_hear_only_the_neighbours_of_their_own_tasks(site, people):
         ada.call("GET", f"/api/v1/tasks/{task['id']}/context/{far_chunk}/audio")
 
 
+@pytest.mark.slow
 def test_the_new_tasks_of_a_moved_cut_stay_reserved(site, people):
     ada, ben = people
     project, tasks = recorded(site, "Reserved", policy="1/1")
@@ -91,6 +92,7 @@ def test_the_new_tasks_of_a_moved_cut_stay_reserved(site, people):
     assert len(answered) == len(tasks) and len(answered - {task["id"] for task in tasks}) == 2
 
 
+@pytest.mark.slow
 def test_passages_have_context_and_rows_of_a_table_have_none(site):
     project = site.create_project("Texts", kind="classification", labels=["a", "b"])
     paragraphs = [f"Paragraph {number} says" + " a few more words" * 25 + "." for number in range(3)]
@@ -124,6 +126,7 @@ def test_chunks_still_tile_the_source_sample_for_sample(site, rate, subtype):
     assert_chunks_tile(site.lead, project, content)
 
 
+@pytest.mark.slow
 def test_impossible_cuts_are_refused(site):
     project, tasks = recorded(site, "Refusals")
     after = context_of(site.lead, tasks[0])["after"]
@@ -136,6 +139,7 @@ def test_impossible_cuts_are_refused(site):
     assert tasks_of(site.lead, project) == tasks
 
 
+@pytest.mark.slow
 def test_annotator_moves_a_cut_unless_it_would_void_the_work_of_others(site, people):
     ada, ben = people
     project, _ = recorded(site, "Annotators")
@@ -156,6 +160,7 @@ def test_annotator_moves_a_cut_unless_it_would_void_the_work_of_others(site, peo
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}/flags?state=open")["flags"] == []
 
 
+@pytest.mark.slow
 def test_gold_keeps_its_cuts_and_looks_like_the_work_of_others(site, people):
     ada, _ = people
     project, tasks = recorded(site, "Gold")
@@ -165,6 +170,7 @@ def test_gold_keeps_its_cuts_and_looks_like_the_work_of_others(site, people):
         move_end(site.lead, tasks[0], 1600)
 
 
+@pytest.mark.slow
 def test_replaced_tasks_are_not_counted_or_listed_as_discarded(site):
     project, tasks = recorded(site, "Counts")
     move_end(site.lead, tasks[0], 1600)
@@ -177,6 +183,7 @@ def test_replaced_tasks_are_not_counted_or_listed_as_discarded(site):
     assert old["replaced"]
 
 
+@pytest.mark.slow
 def test_undoing_a_decision_does_not_revive_a_replaced_task(site, people):
     project, tasks = recorded(site, "Undo", policy="2/2")
     for client, answer in zip(people, ("one", "two"), strict=True):
@@ -247,6 +254,7 @@ def test_moved_cut_reopens_both_chunks_and_leaves_versions_alone(database, tmp_p
         wait_for(lambda: not files_below(data / "media", "*.flac"), "the recordings to be deleted")
 
 
+@pytest.mark.slow
 def test_moving_a_cut_ends_the_leases_of_both_chunks(site, people):
     ada, _ = people
     project, tasks = recorded(site, "Leases")
@@ -257,6 +265,7 @@ def test_moving_a_cut_ends_the_leases_of_both_chunks(site, people):
         submit(ada, served, "for the old audio")
 
 
+@pytest.mark.slow
 def test_cut_moves_in_s3(storage, tmp_path):
     data = tmp_path / "data"
     with Server(data, ["--media", "s3://quorum"], storage.environment) as visitor:

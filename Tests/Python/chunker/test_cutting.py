@@ -57,12 +57,14 @@ def test_each_side_of_a_call_is_cut_at_its_own_turns(tmp_path, echo):
         assert [start for start, _ in spans] + [len(samples)] == [0] + [end for _, end in spans]
 
 
+@pytest.mark.slow
 def test_a_silent_channel_is_left_out_with_a_warning(tmp_path):
     records, report = chunk(tmp_path, "call.wav", wav(call_samples() * numpy.int16([1, 0])), "--channels", "split")
     assert {record["channel"] for record in records} == {0}
     assert any("channel 1 has no speech" in warning for warning in report["warnings"])
 
 
+@pytest.mark.slow
 def test_turns_go_to_the_channel_of_their_speaker(tmp_path):
     samples = call_samples(0.1)
     (tmp_path / "call.rttm").write_text(rttm())
@@ -72,6 +74,7 @@ def test_turns_go_to_the_channel_of_their_speaker(tmp_path):
     assert_true_to(samples, records)
 
 
+@pytest.mark.slow
 def test_speakers_who_share_both_channels_keep_the_mix(tmp_path):
     mix = call_samples().sum(axis=1, dtype="int16") // 2
     (tmp_path / "call.rttm").write_text(rttm())
@@ -92,6 +95,7 @@ def test_gaps_and_segments_without_audio_are_reported(tmp_path):
     assert any("1 of 4 segments" in warning for warning in report["warnings"])
 
 
+@pytest.mark.slow
 def test_a_file_about_several_recordings_must_name_this_one(tmp_path):
     (tmp_path / "all.rttm").write_text(rttm("first") + rttm("second").replace("Ada", "Cy"))
     done = run(tmp_path, "third.wav", wav(call_samples()), "--at", "all.rttm")
@@ -106,6 +110,7 @@ def sphere(samples: numpy.ndarray, subtype: str, endian: str = "FILE") -> bytes:
     return target.getvalue()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("subtype", "endian"), [("PCM_16", "LITTLE"), ("PCM_16", "BIG"), ("ULAW", "FILE"), ("ALAW", "FILE")])
 def test_sphere_is_decoded_as_libsndfile_does(tmp_path, subtype, endian):
@@ -115,6 +120,7 @@ def test_sphere_is_decoded_as_libsndfile_does(tmp_path, subtype, endian):
     assert_true_to(soundfile.read(io.BytesIO(content), dtype="int16")[0], records)
 
 
+@pytest.mark.slow
 def test_shortened_mu_law_is_refused_with_the_way_out(tmp_path):
     content = sphere(prompt("vm-goodbye"), "ULAW")
     header = content[:1024].replace(b"-s4 ulaw", b"-s27 ulaw,embedded-shorten-v2.00")[:1024]
@@ -122,6 +128,7 @@ def test_shortened_mu_law_is_refused_with_the_way_out(tmp_path):
     assert done.returncode != 0 and "sph2pipe" in done.stderr
 
 
+@pytest.mark.slow
 def test_the_audio_checks_read_sphere(tmp_path):
     for split, names in [("train", ["vm-tomakecall", "conf-onlyperson"]), ("test", ["conf-onlyperson"])]:
         (tmp_path / "data" / split).mkdir(parents=True)

@@ -37,6 +37,7 @@ def test_wrapping_does_not_change_the_passages(tmp_path, name, width, ending):
     assert len(found.texts) > 8 and all(text.endswith("again.") for text in found.texts)
 
 
+@pytest.mark.slow
 def test_a_short_wrapped_text_is_not_taken_for_a_list(tmp_path):
     for text in [
         "9.5\n   Files in that folder must be\n   configuration files. Mention the hourly\n   one.\n",
@@ -45,6 +46,7 @@ def test_a_short_wrapped_text_is_not_taken_for_a_list(tmp_path):
         assert cut(tmp_path, "a.txt", text).texts == [text.strip()]
 
 
+@pytest.mark.slow
 def test_verse_and_lists_are_cut_at_line_ends(tmp_path):
     verse = "The mill stands dark beside the stream,\nAnd all the valley lies in dream\n" * 20
     items = "".join(f"- item {number} has a name that\n  goes on in the next line\n" for number in range(30))
@@ -54,6 +56,7 @@ def test_verse_and_lists_are_cut_at_line_ends(tmp_path):
     assert len(texts) > 2 and all(text.startswith("- item") for text in texts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "lines",
     [
@@ -66,6 +69,7 @@ def test_a_list_of_texts_gives_a_passage_a_line(tmp_path, lines):
     assert cut(tmp_path, "a.txt", "\n".join(lines) + "\n").texts == lines
 
 
+@pytest.mark.slow
 def test_lines_and_whole_override_the_sentences(tmp_path):
     lines = [prose(20), "and a second", "line"]
     text = "---\na: b\n---\n" + "\r\n\r\n".join(lines)
@@ -84,6 +88,7 @@ def test_markdown_loses_its_front_matter_and_keeps_its_rows(tmp_path):
     assert len(found.texts) > 5 and all(any(row in text for text in found.texts) for row in rows)
 
 
+@pytest.mark.slow
 def test_a_horizontal_rule_is_not_front_matter(tmp_path):
     text = "---\nIt began at dawn.\n\n---\n\nIt ended.\n"
     assert "".join(record["text"] for record in cut(tmp_path, "a.md", text).records) == text
@@ -117,11 +122,13 @@ def test_html(tmp_path):
     assert found.warnings == "left out navigation (words: 4)"
 
 
+@pytest.mark.slow
 def test_only_the_main_content_of_a_page_is_taken(tmp_path):
     found = cut(tmp_path, "a.html", "<div>Accept our cookies</div><main><p>Text.<footer>By Ann</footer></main>")
     assert found.texts == ["Text.", "By Ann"] and "(words: 3)" in found.warnings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "declaration, encoding, text",
     [
@@ -138,6 +145,7 @@ def test_the_encodings_of_pages(tmp_path, declaration, encoding, text):
     assert (found.texts, found.warnings) == ([text], "")
 
 
+@pytest.mark.slow
 def test_pages_without_text_or_end_are_refused(tmp_path):
     assert "no text outside of scripts" in refusal(tmp_path, "a.html", "<div id=app></div><script>run()</script>")
     assert "nested more than 2000 deep" in refusal(tmp_path, "a.html", "<div>" * 100_000 + "x")
@@ -172,6 +180,7 @@ def test_docx(tmp_path):
     assert "tracked changes" in found.warnings
 
 
+@pytest.mark.slow
 def test_damaged_and_empty_docx_files_are_refused(tmp_path):
     assert "incomplete" in refusal(tmp_path, "a.docx", docx(BODY)[:300])
     assert "no text" in refusal(tmp_path, "a.docx", docx(paragraph("")))
@@ -214,6 +223,7 @@ def test_pdf_paragraphs_run_across_columns_and_pages(tmp_path):
     assert "running headers or footers, such as “The Mill”" in found.warnings
 
 
+@pytest.mark.slow
 def test_pdf_hyphens_go_unless_they_belong_to_the_word(tmp_path):
     lines = [
         "The well-known miller of the vil-",
@@ -249,6 +259,7 @@ def test_scans_are_named(tmp_path):
     assert found.texts == ["Typed."] and found.warnings.startswith("pages 1, 3–4 are scanned")
 
 
+@pytest.mark.slow
 def test_encrypted_and_damaged_pdfs_are_refused(tmp_path):
     key = "<" + "5a" * 32 + ">"
     lock = f"/Encrypt << /Filter /Standard /V 1 /R 2 /P -4 /O {key} /U {key} >> /ID [<01> <01>]"
@@ -303,6 +314,7 @@ SEEDS = {
 }
 
 
+@pytest.mark.slow
 def test_damaged_documents_are_cut_or_refused(tmp_path):
     def check(seed: int) -> None:
         dice = random.Random(seed)

@@ -1,5 +1,7 @@
 """An e-book is read chapter by chapter."""
 
+import pytest
+
 from support.documents import cut, epub, refusal, zipped
 from support.server import wait_for
 
@@ -20,6 +22,7 @@ def test_chapters_come_in_the_order_of_the_spine(tmp_path):
     assert (found.texts, found.warnings, found.report["format"]) == (["One & all.", "Two.", "Ann", "Три."], "", "epub")
 
 
+@pytest.mark.slow
 def test_chapters_are_read_as_xhtml(tmp_path):
     body = (
         '<p><img alt="T"/>he <span hidden=""/>mil&shy;ler <span epub:type="pagebreak">17</span>paid 5'
@@ -30,6 +33,7 @@ def test_chapters_are_read_as_xhtml(tmp_path):
     assert found.texts == ["The miller paid 5²\na <b & c for x³"]
 
 
+@pytest.mark.slow
 def test_what_cannot_be_read_is_named(tmp_path):
     def locking(path: str) -> dict[str, str]:
         return {"META-INF/encryption.xml": f'<encryption><CipherReference URI="{path}"/></encryption>'}
@@ -48,6 +52,7 @@ def test_what_cannot_be_read_is_named(tmp_path):
         assert reason in refusal(tmp_path, "a.epub", content)
 
 
+@pytest.mark.slow
 def test_an_uploaded_book_becomes_tasks(site):
     project = site.create_project("books", kind="classification", labels=["yes", "no"])
     site.upload(project, "a.epub", epub(["a.xhtml"], {"book/a.xhtml": chapter("<p>One.</p><p>Two.</p>")}))

@@ -37,6 +37,7 @@ def test_chunk_names_the_file(tmp_path, name, content, what, remedy):
     assert what in message and remedy in message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name, content, options, expected",
     [
@@ -53,12 +54,14 @@ def test_the_remedy_fits_the_purpose(tmp_path, name, content, options, expected)
     assert expected in refusal(tmp_path, name, content, *options)
 
 
+@pytest.mark.slow
 def test_texts_are_not_mistaken(tmp_path):
     assert cut(tmp_path, "a.txt", "ID3 tags and GIF89a files.\n").texts == ["ID3 tags and GIF89a files."]
     assert cut(tmp_path, "a.json", STUDIO, "--column=text").texts == ["Hi"]
     assert cut(tmp_path, "download", PDF).report["format"] == "pdf"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [["measure"], ["consensus", "--out=out.csv"], ["import", "--preview", "--data=."]])
 def test_commands_that_read_tables_name_the_file(tmp_path, command):
     for name, content, what in [
@@ -73,6 +76,7 @@ def test_commands_that_read_tables_name_the_file(tmp_path, command):
         assert done.returncode == 2 and what in done.stderr, done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name, content, what", [("a.srt", POINTER, "Git LFS pointer"), ("a.zip", PAGE, "a web page")])
 def test_an_import_names_a_placeholder(tmp_path, name, content, what):
     (tmp_path / name).write_text(content)

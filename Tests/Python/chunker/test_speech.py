@@ -72,6 +72,7 @@ def test_probabilities_equal_those_of_onnxruntime(oracle, tmp_path):
     assert worst < 1e-4
 
 
+@pytest.mark.slow
 def test_levels_alone_need_no_model_and_a_wrong_one_is_refused(tmp_path):
     recording = recordings()[0]
     assert "warning" not in chunk(recording, tmp_path / "out", "--detector", "energy").stdout

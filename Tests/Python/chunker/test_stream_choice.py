@@ -24,17 +24,20 @@ def test_a_default_stream_without_speech_gives_way(tmp_path, first):
     assert "stream 1 was cut" in report["warnings"][0] and report["warnings"][-1].endswith("with speech: 2")
 
 
+@pytest.mark.slow
 def test_a_default_stream_with_speech_stays_beside_a_longer_commentary(tmp_path):
     options = ["-disposition:0", "0", "-disposition:1", "default"]
     report, _ = cut(matroska(tmp_path / "a.mkv", numpy.tile(TALK, 4), speech("agent-pass"), options=options))
     assert report["stream"] == 1 and report["warnings"][-1].endswith("with speech: 0")
 
 
+@pytest.mark.slow
 def test_the_default_stream_stays_if_none_has_speech(tmp_path):
     report, _ = cut(matroska(tmp_path / "a.mkv", SILENCE, CHORD))
     assert report["stream"] == 0 and len(report["warnings"]) == 1
 
 
+@pytest.mark.slow
 def test_options_keep_a_stream_without_speech(tmp_path):
     source = matroska(tmp_path / "a.mkv", SILENCE, TALK)
     named, _ = cut(source, "--stream=0", out="named")
@@ -43,10 +46,12 @@ def test_options_keep_a_stream_without_speech(tmp_path):
     assert default["stream"] == 0 and default["warnings"][-1].endswith("these streams: 1")
 
 
+@pytest.mark.slow
 def test_a_single_stream_has_no_list_of_tracks(tmp_path):
     assert "tracks" not in cut(matroska(tmp_path / "a.mkv", TALK))[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rare", [0, 1])
 def test_speech_between_the_excerpts_of_a_long_file_is_found(tmp_path, rare):
     # The first excerpt of six minutes starts at 10 s.
@@ -56,17 +61,20 @@ def test_speech_between_the_excerpts_of_a_long_file_is_found(tmp_path, rare):
     assert cut(matroska(tmp_path / "a.mkv", *streams))[0]["stream"] == rare
 
 
+@pytest.mark.slow
 def test_the_speech_of_a_long_file_is_estimated_from_all_parts(tmp_path):
     late = numpy.concatenate([silence(180), numpy.resize(TALK, 180 * RATE)])
     report, _ = cut(matroska(tmp_path / "a.mkv", silence(360), late), "--stream=0")
     assert 120 < report["tracks"][1]["speech_seconds"] < 185
 
 
+@pytest.mark.slow
 def test_a_stream_that_ends_early_is_not_overestimated(tmp_path):
     report, _ = cut(matroska(tmp_path / "a.mkv", silence(360), numpy.resize(TALK, 90 * RATE)), "--stream=0")
     assert 55 < report["tracks"][1]["speech_seconds"] < 120
 
 
+@pytest.mark.slow
 def test_predict_takes_the_speech_unless_a_stream_is_named(tmp_path):
     source = matroska(tmp_path / "a.mkv", SILENCE, speech("agent-pass"))
     with ModelServer(lambda _: {"text": "Please enter your password followed by the pound key."}) as server:
@@ -82,6 +90,7 @@ def test_predict_takes_the_speech_unless_a_stream_is_named(tmp_path):
         assert "already cut" in predict(tmp_path / "chunks", "--stream=1", status=2)["error"]["message"]
 
 
+@pytest.mark.slow
 def test_an_upload_keeps_its_default_stream_and_names_the_one_with_speech(tmp_path):
     source = matroska(tmp_path / "a.mkv", CHORD, TALK)
     with deployment(tmp_path, "sqlite") as service:

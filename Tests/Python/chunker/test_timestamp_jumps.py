@@ -34,6 +34,7 @@ def test_a_chunk_ends_at_each_jump_and_no_sample_is_lost(tmp_path, jobs):
     assert numpy.array_equal(joined(chunks), TALK)
 
 
+@pytest.mark.slow
 def test_jumps_in_a_long_recording_keep_the_limits_of_length(tmp_path):
     talk = numpy.tile(TALK, 520 * RATE // len(TALK))
     _, chunks = cut(matroska(tmp_path / "a.mkv", talk, delay="floor(T/40)*2"), "--max=10")
@@ -42,6 +43,7 @@ def test_jumps_in_a_long_recording_keep_the_limits_of_length(tmp_path):
     assert numpy.array_equal(joined(chunks), talk)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay", ["0.008*sin(T*40)+0.008", "gte(T,7)*0.07"], ids=["jitter", "one small step"])
 def test_tiny_shifts_cut_nothing(tmp_path, delay):
     _, plain = cut(matroska(tmp_path / "plain.mkv", TALK), "--max=10", out="plain")
@@ -49,6 +51,7 @@ def test_tiny_shifts_cut_nothing(tmp_path, delay):
     assert bounds(shifted) == bounds(plain)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", [16000, 22050, 44100, 48000])
 def test_an_mp3_starts_at_zero_although_its_container_rounds_the_start(tmp_path, rate):
     source = matroska(tmp_path / "a.mkv", TALK[:3 * RATE])
@@ -57,11 +60,13 @@ def test_an_mp3_starts_at_zero_although_its_container_rounds_the_start(tmp_path,
     assert chunks[0]["start"] == 0
 
 
+@pytest.mark.slow
 def test_small_jumps_cut_once_they_add_up(tmp_path):
     _, chunks = cut(matroska(tmp_path / "a.mkv", TALK, delay="floor(T/2)*0.06"))
     assert len(chunks) > 2 and max(map(hidden_seconds, chunks)) <= 0.1
 
 
+@pytest.mark.slow
 def test_thousands_of_jumps_give_a_chunk_a_second_and_few_warnings(tmp_path):
     talk = numpy.tile(TALK, 8)[: 120 * RATE]
     report, chunks = cut(matroska(tmp_path / "a.mkv", talk, delay="floor(T*25)*0.2"))
@@ -69,12 +74,14 @@ def test_thousands_of_jumps_give_a_chunk_a_second_and_few_warnings(tmp_path):
     assert len(report["warnings"]) < 15 and any("2999 times" in warning for warning in report["warnings"])
 
 
+@pytest.mark.slow
 def test_speech_after_a_burst_of_jumps_starts_on_time(tmp_path):
     source = matroska(tmp_path / "a.mkv", TALK, delay="clip(floor((T-5)*50),0,20)*0.4")
     last = cut(source)[1][-1]
     assert (last["start_sample"], last["start"]) == (round(5.4 * RATE), pytest.approx(13.4, abs=0.002))
 
 
+@pytest.mark.slow
 def test_no_window_of_a_model_spans_a_jump(tmp_path):
     sentence = numpy.concatenate([speech("agent-pass"), silence(2)])[: 5 * RATE]
     source = matroska(tmp_path / "a.mkv", numpy.tile(sentence, 2), delay="gte(T,5)*8")
@@ -86,6 +93,7 @@ def test_no_window_of_a_model_spans_a_jump(tmp_path):
     assert [cue["start"] for cue in cues] == pytest.approx([0, 13], abs=0.4)
 
 
+@pytest.mark.slow
 def test_an_upload_has_a_task_on_each_side_of_a_jump_and_that_cut_stays(tmp_path):
     source = matroska(tmp_path / "a.mkv", TALK[: 12 * RATE], delay="gte(T,6)*8")
     with deployment(tmp_path, "sqlite") as service:

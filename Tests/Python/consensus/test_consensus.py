@@ -66,6 +66,7 @@ def assert_same(ours, theirs, tolerance):
     assert difference.max() <= tolerance
 
 
+@pytest.mark.slow_variants
 def test_counts_equal_pandas(votes, tmp_path):
     table, report = consensus(votes, tmp_path)
     counts = votes.groupby("task").label.value_counts().unstack(fill_value=0)
@@ -79,11 +80,13 @@ def test_counts_equal_pandas(votes, tmp_path):
     assert [each["worker"] for each in report["workers"]] == sorted(set(votes.worker))
 
 
+@pytest.mark.slow
 def test_majority_equals_crowd_kit(votes, tmp_path):
     table, _ = consensus(votes, tmp_path)
     assert_same(table, fit("MajorityVote", votes).probabilities, 1e-12)
 
 
+@pytest.mark.slow
 def test_weighted_majority_equals_crowd_kit(votes, tmp_path):
     source = random.Random(1)
     weights = pandas.DataFrame({"worker": sorted(set(votes.worker))})
@@ -100,6 +103,7 @@ def without_ties(votes):
     return votes[votes.task.map(clear)]
 
 
+@pytest.mark.slow
 def test_wawa_equals_crowd_kit(votes, tmp_path):
     """On the tasks without a tie: crowd-kit gives a tie's first label full credit, `quorum` each of k labels 1/k."""
     votes = without_ties(votes)
@@ -121,6 +125,7 @@ def few_votes(request):
     return simulate(**SMALL[request.param])[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method, peer", [("dawid-skene", "DawidSkene"), ("one-coin", "OneCoinDawidSkene")])
 def test_dawid_skene_equals_crowd_kit(few_votes, tmp_path, method, peer):
     votes = few_votes
@@ -140,6 +145,7 @@ def by_appearance(votes):
     return votes.assign(**{column: votes[column].map(names[column]) for column in COLUMNS[1:]})
 
 
+@pytest.mark.slow
 def test_mace_equals_crowd_kit(few_votes, tmp_path):
     votes = few_votes
     if len(votes) > 1000:
@@ -152,6 +158,7 @@ def test_mace_equals_crowd_kit(few_votes, tmp_path):
     assert numpy.allclose(found, theirs.skills[found.index], atol=1e-7)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["two labels", "three labels", "one worker"])
 def test_glad_equals_crowd_kit(tmp_path, shape):
     votes, _ = simulate(**{**SHAPES[shape], "tasks": 10})
@@ -160,6 +167,7 @@ def test_glad_equals_crowd_kit(tmp_path, shape):
     assert_same(table, theirs.probabilities, 0.01)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", METHODS)
 def test_models_come_near_the_truth(tmp_path, method):
     """Better than single answers, and the models no worse than two percentage points below the majority."""
@@ -173,6 +181,7 @@ def test_models_come_near_the_truth(tmp_path, method):
     assert right[method] > right["single"] + 0.1 and right[method] > right["majority"] - 0.02, right
 
 
+@pytest.mark.slow
 def test_worker_measures_equal_crowd_kit(tmp_path):
     votes, _ = simulate(21, tasks=80, answers=(3, 5))
     table, report = consensus(votes, tmp_path, "--method", "one-coin")

@@ -13,6 +13,7 @@ from support.consensus import COLUMNS, METHODS, consensus, run, simulate, write
 from support.program import quorum_binary
 
 
+@pytest.mark.slow
 def test_measuring_gives_the_same_workers(tmp_path):
     votes, _ = simulate(42, tasks=60)
     _, report = consensus(votes, tmp_path, "--method", "dawid-skene")
@@ -47,6 +48,7 @@ def test_every_format_gives_the_same_and_labels_survive(tmp_path, format):
     assert all((row["support"], row["votes"], float(row["agreement"])) == ("3", "3", 1) for row in rows)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", METHODS)
 def test_the_order_of_rows_does_not_matter(tmp_path, method):
     votes, _ = simulate(31, tasks=60)
@@ -125,6 +127,7 @@ def test_gold_scores_and_names_what_is_missing(tmp_path):
     assert worker["accuracy"] == pytest.approx((of_worker.label_x == of_worker.label_y).mean())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("floats", ["votes", "gold"])
 def test_gold_of_numbers_is_compared_as_numbers(tmp_path, floats):
     votes, truth = simulate(35, tasks=60)
@@ -140,12 +143,14 @@ def test_gold_of_numbers_is_compared_as_numbers(tmp_path, floats):
         assert worker["gold"]["accuracy"] == pytest.approx(right[worker["worker"]])
 
 
+@pytest.mark.slow
 def test_json_on_the_output_is_all_there_is(tmp_path):
     write(simulate(34, tasks=5)[0], tmp_path / "votes.csv")
     done = run(tmp_path / "votes.csv", "--out", tmp_path / "out.csv", "--json", "-")
     assert json.loads(done.stdout)["schema"] == "quorum.consensus/1" and done.stderr == ""
 
 
+@pytest.mark.slow
 def test_labels_can_go_to_the_output(tmp_path):
     votes = tmp_path / "votes.csv"
     write(simulate(34, tasks=5)[0], votes)
@@ -184,6 +189,7 @@ BAD = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", BAD, ids=lambda name: name.replace(" ", "-"))
 def test_bad_input_is_explained_and_leaves_nothing(tmp_path, case):
     text, options, said = BAD[case]

@@ -123,6 +123,7 @@ def test_exports_give_the_labels_of_their_votes(tmp_path, name):
     assert found == expected and (note or "") in said
 
 
+@pytest.mark.slow
 def test_options_name_columns_of_any_name(tmp_path):
     save(tmp_path / "plain.csv", VOTES)
     expected, _ = labels(tmp_path / "plain.csv")
@@ -135,6 +136,7 @@ def test_options_name_columns_of_any_name(tmp_path):
     assert labels(tmp_path / "wide.csv", "--worker", "v,w,x,y,z")[0] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [
     lambda table: table.to_csv(index=False, sep=";", decimal=","),
     lambda table: table.rename(columns=str.upper).to_csv(index=False, sep="\t"),
@@ -150,6 +152,7 @@ def test_ratings_saved_in_other_ways_give_the_same_labels(tmp_path, change):
     assert labels(tmp_path / "again.csv")[0] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("numbers", "expected"), [
     (["1.0", "2.0", "10.0"], ["1", "2", "10"]), (["1.0E+00", "2.0E+00", "1.0E+01"], ["1", "2", "10"]),
     (["１", "2", "10"], ["1", "2", "10"]), (["001", "002", "010"], ["001", "002", "010"]),
@@ -162,6 +165,7 @@ def test_numbers_of_tasks_are_whole_but_codes_are_codes(tmp_path, numbers, expec
     assert sorted(pandas.read_csv(tmp_path / "labels.csv", dtype=str).task) == sorted(expected)
 
 
+@pytest.mark.slow
 def test_a_question_among_several_is_named(tmp_path):
     def chosen(control, label):
         return {"from_name": control, "type": "choices", "value": {"choices": [label]}}
@@ -173,6 +177,7 @@ def test_a_question_among_several_is_named(tmp_path):
     assert "1,news,2,2" in run(tmp_path / "two.json", "--out", "-", "--label", "topic").stdout
 
 
+@pytest.mark.slow
 def test_rows_without_an_answer_are_no_votes(tmp_path):
     (tmp_path / "votes.csv").write_text("task,worker,label\nt,a,x\nt,b,\nt,c,x\n")
     found, said = labels(tmp_path / "votes.csv")

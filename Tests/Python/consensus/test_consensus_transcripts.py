@@ -21,6 +21,7 @@ def edits(a, b):
     return row[-1] / max(len(a), len(b))
 
 
+@pytest.mark.slow
 def test_agreement_of_transcripts_is_krippendorffs_alpha_by_word_errors(tmp_path):
     source = numpy.random.default_rng(3)
     said = [[f"w{word}" for word in source.integers(0, 40, source.integers(1, 9))] for _ in range(40)]
@@ -40,6 +41,7 @@ def test_agreement_of_transcripts_is_krippendorffs_alpha_by_word_errors(tmp_path
     assert low < alpha < high and high - low < 0.3
 
 
+@pytest.mark.slow
 def test_agreement_equals_krippendorff(tmp_path):
     votes, _ = simulate(22)
     agreement = consensus(votes, tmp_path)[1]["agreement"]
@@ -85,6 +87,7 @@ def distance(a, b):
     return row[-1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options, drop", [([], ""), (["--normalise", "case,punctuation,space"], ".")])
 @pytest.mark.parametrize("method", TRANSCRIPTS)
 def test_transcripts_are_scored_by_their_errors(tmp_path, method, options, drop):
@@ -138,6 +141,7 @@ def test_a_policy_settles_transcripts_word_by_word(tmp_path):
     assert consensus(votes, tmp_path, "--policy", "3/5")[1]["settings"]["match"] == "answer", "labels have no words"
 
 
+@pytest.mark.slow
 def test_words_settle_more_transcripts_and_what_settles_is_right(tmp_path):
     votes, truth = misheard(44, tasks=60)
     truth.rename("label").rename_axis("task").to_csv(tmp_path / "gold.csv")

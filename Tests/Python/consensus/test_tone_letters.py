@@ -27,11 +27,13 @@ def test_two_votes_beat_one(tmp_path, one, two):
     assert (result["label"], result["support"]) == (two, 2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("one", "other"), [("isnʼt", "isn't"), ("´so´ ˝to˝ `say`", "so to say")])
 def test_apostrophes_and_accents_that_are_typed_as_quotes_still_match(tmp_path, one, other):
     assert voted(tmp_path, one, other, "quite another thing")["support"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_the_upgrade_corrects_open_tasks_and_leaves_settled_ones(tmp_path, database):
     data = older_data(63, tmp_path / "data", database)

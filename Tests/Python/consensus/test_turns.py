@@ -55,6 +55,7 @@ def pyannote_errors(reference: str, hypothesis: str, collar: float) -> dict:
     return {"der": abs(metric)} | {ours: metric[theirs] for ours, theirs in parts.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("collar", [0, 0.25])
 def test_the_errors_are_those_of_pyannote(vote, collar):
     gold, *inputs = map(meetings, range(1, 5))
@@ -84,6 +85,7 @@ def test_speech_without_a_majority_goes_to_the_best_confirmed_speaker(vote):
     assert vote(inputs, "--policy", "2/3")[0] == ""
 
 
+@pytest.mark.slow
 def test_what_is_missing_or_unsettled_is_told(vote):
     inputs = [rttm((n * 5, n * 5 + 4, "a")) for n in range(3)]
     inputs[0] += rttm((0, 2, "a"), (3, 3, "b"), recording="extra")
@@ -96,6 +98,7 @@ def test_what_is_missing_or_unsettled_is_told(vote):
     assert (result, report["contested_recordings"], report["open_recordings"]) == ("", ["call"], ["extra"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("others", "options", "words"),
     [

@@ -137,6 +137,7 @@ UPDATE annotation SET answer = '今天 下午', answer_key = '今天 下午' WHE
 """
 
 
+@pytest.mark.slow
 def test_labels_from_the_earlier_rules_stay(tmp_path, database):
     data = older_data(44, tmp_path / "data", database, EARLIER_TRANSCRIPTS)
     with Server(data, database) as visitor:

@@ -50,6 +50,7 @@ def test_an_accepted_leak_passes_the_gate_until_it_is_reopened(site_on_each_data
     assert "jingle" not in str(events)
 
 
+@pytest.mark.slow
 def test_a_decision_survives_a_restart_but_no_erasure_and_is_for_one_version(tmp_path):
     with deployment(tmp_path, "sqlite") as service:
         project = measured(service.client(), tmp_path)
@@ -69,6 +70,7 @@ def test_a_decision_survives_a_restart_but_no_erasure_and_is_for_one_version(tmp
         service.assert_erased("jingle")
 
 
+@pytest.mark.slow
 def test_an_accepted_leak_of_uploaded_files_returns_when_it_grows(site):
     check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
 
@@ -84,6 +86,7 @@ def test_an_accepted_leak_of_uploaded_files_returns_when_it_grows(site):
     assert verdict() == "fail"
 
 
+@pytest.mark.slow
 def test_cleaned_files_are_checked_with_the_same_decisions(site):
     check = DataCheck(site.lead, {"all.csv": as_csv(TRAIN)})
 
@@ -96,6 +99,7 @@ def test_cleaned_files_are_checked_with_the_same_decisions(site):
     assert "no check 'nothing'" in check.run(drop=["nothing"])["failure"]
 
 
+@pytest.mark.slow
 def test_cleaning_on_the_page_keeps_accepted_duplicates(site):
     rows = [[str(number), sentence(number % 40), "yes" if number % 2 else "no", ""] for number in range(60)]
     check = DataCheck(site.lead, {"all.csv": as_csv(rows)})
@@ -110,6 +114,7 @@ def effects_of(state: dict) -> dict:
             for each in state["outcome"]["cleaned"]["effects"]}
 
 
+@pytest.mark.slow
 def test_cleaning_says_what_it_does_for_each_check_and_leaves_what_is_accepted(site):
     rows = [[str(number), sentence(number), ["no", "yes"][number % 2], ""] for number in range(100)]
     repeats = [[str(100 + number), *rows[number][1:]] for number in range(10)]
@@ -135,6 +140,7 @@ def test_cleaning_says_what_it_does_for_each_check_and_leaves_what_is_accepted(s
     assert accept("duplicates.exact") == {("leakage.exact_overlap", "test"): (3, 0, 0)}
 
 
+@pytest.mark.slow
 def test_only_the_violations_of_rules_that_are_not_accepted_are_dropped(site):
     settings = b"""
         columns: {id: {max: 29}}
@@ -148,6 +154,7 @@ def test_only_the_violations_of_rules_that_are_not_accepted_are_dropped(site):
     assert check.run(settings_file="quorum.yaml", drop=["rules.range"])["outcome"]["not_cleaned"] == "nothing_left"
 
 
+@pytest.mark.slow
 def test_accepted_labels_do_not_go_to_people(site):
     check = DataCheck(site.lead, {"all.csv": as_csv(TRAIN)})
     assert check.run()["outcome"]["doubted_rows"] == 2

@@ -33,6 +33,7 @@ def talk(site, tmp_path_factory):
     return Talk(site, tmp_path_factory.mktemp("talk")).draft(SPEECH).correct(TEXT)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["srt", "webvtt"])
 def test_cues_end_at_sentences_clauses_and_pauses(talk, format):
     cues = talk.captions(format=format)
@@ -41,12 +42,14 @@ def test_cues_end_at_sentences_clauses_and_pauses(talk, format):
     assert cues[0][:2] == (SPEECH[0][1], SPEECH[6][2]) and not talk.warnings
 
 
+@pytest.mark.slow
 def test_the_server_takes_limits_and_keeps_the_whole_form(talk, tmp_path):
     (tmp_path / "a.srt").write_text(talk.job(format="srt", max_line_length=20, max_lines=1, max_cue_seconds=1.2))
     assert_within(cues_of(tmp_path / "a.srt"), TEXT, 20, 1, 1.2)
     assert TEXT in talk.job(format="srt")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("format", "field", "value", "message"), [
     ("srt", "max_lines", 0, "max.lines"), ("srt", "max_cue_seconds", 0.1, "1.* to 60"),
     ("ctm", "max_lines", 1, "style captions"), ("ctm", "align", "other/whisper", "model"),
@@ -58,6 +61,7 @@ def test_options_that_cannot_apply_are_refused(talk, format, field, value, messa
         talk.export(format, f"--{field.replace('_', '-')}={value}")
 
 
+@pytest.mark.slow
 def test_imported_cues_come_back_with_their_corrections(site, tmp_path):
     given = [(0.5, 1.1, "Yes."), (1.1, 4, "The fairy leaves"), (4, 6.25, "at nine. Be there."), (9, 12, "Good night")]
     fixed = ["Yes.", "The big ferry leaves", "at nine. Be there, please.", "Good night"]
@@ -68,6 +72,7 @@ def test_imported_cues_come_back_with_their_corrections(site, tmp_path):
     assert "estimated" in talk.warnings
 
 
+@pytest.mark.slow
 def test_a_sentence_goes_on_in_the_next_task(site, tmp_path):
     words = ["We", "left.", "They", "stayed.", "Nobody", "knew."]
     draft = [(word, start, end + 0.2) for word, (start, end) in zip(words, TIMES, strict=True)]
@@ -75,6 +80,7 @@ def test_a_sentence_goes_on_in_the_next_task(site, tmp_path):
     assert [text for *_, text in cues] == ["We left.", "They stayed.", "Nobody knew."]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("words", "length"), [
     ("我们 今天 下午 一起 去 公园 散步 然后 回家 休息， 明天 继续 工作。", 16),
     ("เรา จะ ไป เที่ยว ทะเล กับ ครอบครัว และ เพื่อน", 35)])
@@ -104,6 +110,7 @@ def test_no_text_and_no_times_break_a_limit_or_lose_a_word(site, tmp_path, seed)
     assert_within(cues, label, length, lines, seconds)
 
 
+@pytest.mark.slow
 def test_a_typed_transcript_follows_the_speech(site, tmp_path):
     audio, starts = paused_speech(1, 0.3, 6, music=5)
     talk = Talk(site, tmp_path, audio).correct(" ".join(SENTENCES.values()))
@@ -112,18 +119,21 @@ def test_a_typed_transcript_follows_the_speech(site, tmp_path):
     assert "pause of more than 2 s" in talk.run("ljspeech").stderr
 
 
+@pytest.mark.slow
 def test_short_pauses_do_not_trouble_a_voice(site, tmp_path):
     talk = Talk(site, tmp_path, paused_speech(0.2, 1, 0.5)[0]).correct(" ".join(SENTENCES.values()))
     talk.export("ljspeech")
     assert "pause" not in talk.warnings
 
 
+@pytest.mark.slow
 def test_an_imported_cue_stays_whole_across_a_pause(site, tmp_path):
     text = "Enter your password. The leader has left."
     talk = Talk(site, tmp_path, paused_speech(2, 3)[0]).load("talk.srt", srt([(0.5, 11, text, [])]), "annotations")
     assert talk.captions("--max-cue-seconds=20") == [(0.5, 11, text)]
 
 
+@pytest.mark.slow
 def test_a_fast_cue_uses_the_silence_after_it(site, tmp_path):
     words = spoken("Nobody expected anything remarkable there. Everybody crossed the mountains safely.", step=0.25)
     first, second = Talk(site, tmp_path).draft(words, "annotations").captions()
@@ -131,6 +141,7 @@ def test_a_fast_cue_uses_the_silence_after_it(site, tmp_path):
     assert len(second[2]) / (second[1] - second[0]) == pytest.approx(17, abs=0.1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sentences", [
     ["Wir sprachen z. B. mit Prof. Lindner über ca. 20 Stellen.", "Dann fuhren wir nach Ulm.", "Dort war es schön."],
     ["Ayer vino la Sra. Ruiz a ver a la Dra. Vidal.", "Nadie lo sabía aún."]])
@@ -139,6 +150,7 @@ def test_abbreviations_do_not_end_cues(site, tmp_path, sentences):
     assert [" ".join(text.split()) for *_, text in cues] == sentences
 
 
+@pytest.mark.slow
 def test_predict_writes_the_captions_of_a_recording(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_BIN", str(quorum_binary()))
     (recording := tmp_path / "talk.wav").write_bytes(TALK)
@@ -156,6 +168,7 @@ def test_predict_writes_the_captions_of_a_recording(tmp_path, monkeypatch):
         assert list(zip(frame["start"], frame["end"], frame["text"], strict=True)) == cues_of(tmp_path / "talk.vtt")
 
 
+@pytest.mark.slow
 def test_predict_writes_no_captions_with_gaps_and_says_what_it_estimates(tmp_path):
     (recording := tmp_path / "talk.wav").write_bytes(TALK)
     reply = {}

@@ -27,6 +27,7 @@ def files_in(folder, pattern: str = "*.*") -> set[str]:
     return {str(path.relative_to(folder)) for path in folder.rglob(pattern)}
 
 
+@pytest.mark.slow
 def test_an_export_has_safe_names_and_no_gate(site, tmp_path):
     talk = Talk(site, tmp_path, bursts(1))
     for number, name in enumerate(NAMES):
@@ -52,6 +53,7 @@ def test_an_export_has_safe_names_and_no_gate(site, tmp_path):
             assert archive.read(member) == download(site.lead, f"{path}/captions/{quote(name)}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["srt", "vtt"])
 def test_captions_are_whole_although_their_speakers_are_in_several_splits(site, tmp_path, format):
     rows = [
@@ -86,6 +88,7 @@ def test_predict_captions_a_folder_and_keeps_what_exists(tmp_path):
     assert [text for *_, text in cues_of(folder / "done.srt")] == ["tone300 tone400"]
 
 
+@pytest.mark.slow
 def test_captions_in_another_folder_share_a_spending_limit(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_BIN", str(quorum_binary()))
     folder = write_folder(tmp_path / "videos", {f"{week}/talk.wav": bursts(1) for week in "abc"})
@@ -100,6 +103,7 @@ def test_captions_in_another_folder_share_a_spending_limit(tmp_path, monkeypatch
     assert files_in(predict.out) == {f"{week}/talk.vtt" for week in "abc"}
 
 
+@pytest.mark.slow
 def test_a_recording_may_start_before_zero(site, tmp_path):
     recording = REPOSITORY / "examples/asr/clip-1.mp3"
     with ModelServer(lambda _: {"text": "Good morning."}) as server:

@@ -47,6 +47,7 @@ def test_warning_counts_the_numbers_that_datasets_changes(site, tmp_path):
     assert warning in result.stderr
 
 
+@pytest.mark.slow
 def test_string_arguments_keep_the_numbers_that_stop_the_load(site, tmp_path):
     project = passing(site, map(calling, REFUSED + CHANGED))
     assert "In 7 of the rows" in project.export("chat", tmp_path / "objects", *PASSING).stderr
@@ -56,6 +57,7 @@ def test_string_arguments_keep_the_numbers_that_stop_the_load(site, tmp_path):
     assert loaded_arguments(tmp_path / "texts") == {text: f'{{"sums":[{text}]}}' for text in REFUSED + CHANGED}
 
 
+@pytest.mark.slow
 def test_export_of_written_replies_warns_of_numbers_outside_its_files(site, tmp_path):
     row = {"messages": [*calling("1e-12"), turn("tool", "Done.")], "reply": "It is paid."}
     project = Graded(site, [row], CHAT, [{"name": "reply", "kind": "text"}]).freeze()
@@ -64,6 +66,7 @@ def test_export_of_written_replies_warns_of_numbers_outside_its_files(site, tmp_
     assert "warnings" not in manifest_of(tmp_path / "out")
 
 
+@pytest.mark.slow
 def test_placeholders_and_empty_replies_are_counted(site, tmp_path):
     parts = [{"type": "image_url", "image_url": {"url": "cat.png"}}, {"type": "input_audio", "input_audio": {}}]
     question = {"type": "text", "text": "What is it?"}
@@ -77,6 +80,7 @@ def test_placeholders_and_empty_replies_are_counted(site, tmp_path):
     assert placeholders.startswith("In 2 of the rows, an image or another attachment")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fields", [CHAT, [*CHAT, {"name": "tools"}]])
 def test_tools_keep_their_order_only_in_a_field(site, tmp_path, fields):
     tools = [{"name": "find", "parameters": {"zeta": {}, "alpha": {}}}]
@@ -102,6 +106,7 @@ def hard_prompts(site):
     return project.freeze(judge="judge")
 
 
+@pytest.mark.slow
 def test_pairs_get_a_bound_and_no_estimate(hard_prompts, tmp_path):
     printed = hard_prompts.export("preference", tmp_path / "out", *PASSING).stdout
     pairs, judge = rows_of(tmp_path / "out"), manifest_of(tmp_path / "out")["judge"]
@@ -112,6 +117,7 @@ def test_pairs_get_a_bound_and_no_estimate(hard_prompts, tmp_path):
         assert "errors gather in them" in text and "A rejected reply may be good" in text
 
 
+@pytest.mark.slow
 def test_command_prints_the_estimate_of_bad_chats(hard_prompts, tmp_path):
     printed = hard_prompts.export("chat", tmp_path / "out", *PASSING).stdout
     judge = manifest_of(tmp_path / "out")["judge"]

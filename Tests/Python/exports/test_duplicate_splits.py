@@ -19,6 +19,7 @@ def pairs(copy) -> list[dict]:
     return [{"text": text, "label": "yes"} for text in texts + [copy(text) for text in texts]]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("copy", COPIES)
 def test_copies_share_a_split(site, copy):
     project = Project(site.lead, site.data).add_items(pairs(COPIES[copy]))
@@ -28,6 +29,7 @@ def test_copies_share_a_split(site, copy):
     assert project.call("POST", "versions", {})["name"] == "v1"
 
 
+@pytest.mark.slow
 def test_chats_and_forms_are_compared_as_the_gate_reads_them(site):
     rows = pairs(COPIES["edited"])
     chats = [row | {"text": json.dumps([{"role": "user", "content": row["text"]}])} for row in rows]
@@ -40,6 +42,7 @@ def test_chats_and_forms_are_compared_as_the_gate_reads_them(site):
     assert [project.freeze().export()["failure"] for project in (chat, grown)] == [None, None]
 
 
+@pytest.mark.slow
 def test_a_copy_without_a_split_follows_the_imported_one(site):
     rows = pairs(COPIES["edited"])
     for number, row in enumerate(rows[:15]):
@@ -50,6 +53,7 @@ def test_a_copy_without_a_split_follows_the_imported_one(site):
     assert project.export()["failure"] is None
 
 
+@pytest.mark.slow
 def test_copies_that_connect_all_groups_are_reported(site):
     project = Project(site.lead, site.data).add_items(items(leaks=True))
 

@@ -27,6 +27,7 @@ def under(root: str, folder) -> dict[str, bytes]:
     return {f"{root}/{path}": content for path, content in files_of(folder).items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("type", ["zip", "tar"])
 def test_an_archive_holds_the_export_and_always_has_the_same_bytes(texts, exports, tmp_path, type):
     first, second = tmp_path / "new" / f"first.{type}", tmp_path / "new" / f"second.{type}"
@@ -56,12 +57,14 @@ def test_a_damaged_export_is_not_published(exports, tmp_path):
     assert list(tmp_path.iterdir()) == [folder]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("out", ["words.tar.gz", "gs://bucket/words", "s3://bucket/words.zip"])
 def test_an_unsupported_destination_does_not_become_a_folder(texts, tmp_path, out):
     assert "not supported" in refusal(texts, "--out", out, cwd=tmp_path)["message"]
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_the_api_streams_the_same_archive_and_records_the_reader(site, tmp_path):
     def readers():
         with closing(sqlite3.connect(site.data / "quorum.sqlite")) as database:

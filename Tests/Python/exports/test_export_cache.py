@@ -37,6 +37,7 @@ def rows_of(folder, cache) -> list[dict]:
     return datasets.load_dataset(str(folder), split="train", cache_dir=str(cache)).to_list()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("format", FORMATS)
 def test_a_corrected_label_is_not_served_from_the_cache(versions, tmp_path, format):
     old, new = (exported(version, format, tmp_path / name / "dataset", "--fail-on", "none", "--version", name)
@@ -45,6 +46,7 @@ def test_a_corrected_label_is_not_served_from_the_cache(versions, tmp_path, form
     assert before != rows_of(new, tmp_path / "cache") == rows_of(new, tmp_path / "empty-cache")
 
 
+@pytest.mark.slow
 def test_an_archive_is_not_served_from_the_cache(versions, tmp_path):
     loaded = []
     for name, version in zip(["v1", "v2"], versions["classification"], strict=True):

@@ -53,6 +53,7 @@ def test_a_filter_changes_no_values(reviews, tmp_path):
     assert table_of(reviews, tmp_path / "de", "--columns", "all", "--language", "de").to_pylist() == everything[1:2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "minority", "majority", "counts", "similarity"), [
     ("multilabel", ["x", "y"], ["y"], [3, 1], 2 / 3),
     ("rating", 1, 4, [1, 0, 0, 2, 0], 1 / 4),
@@ -70,6 +71,7 @@ def test_every_answer_shape(site, tmp_path, kind, minority, majority, counts, si
     assert row.get("candidates") == ([span(0, 3), span(0, 4), span(5, 7)] if kind == "span" else None)
 
 
+@pytest.mark.slow
 def test_transcripts(speech, tmp_path):
     weights = {2: [], 3: []}
     for row in table_of(speech, tmp_path, "--columns", "all").to_pylist():
@@ -100,6 +102,7 @@ def test_imported_columns_are_typed_from_all_rows(site, tmp_path):
     assert {name: repr(columns.get(name)) for name in expected} == {name: repr(v) for name, v in expected.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "kept"), [
     ("--min-support 2", ["clear", "disputed"]),
     ("--min-agreement 1", ["clear"]),
@@ -113,6 +116,7 @@ def test_filters(reviews, tmp_path, options, kept):
     assert f"{4 - len(kept)} examples were removed by a filter" in (tmp_path / "README.md").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "message"), [
     ("--min-support 3", "lower the minimum support to 2"),
     ("--min-support=-1", "-1 is negative"),
@@ -132,6 +136,7 @@ def test_bad_options_are_explained(reviews, tmp_path, options, message):
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["mds", "webdataset"])
 def test_the_shard_size_counts_the_optional_columns(site, tmp_path, format):
     project = site.create_project(f"Long notes as {format}", kind="classification", labels=["good", "bad"])
@@ -142,6 +147,7 @@ def test_the_shard_size_counts_the_optional_columns(site, tmp_path, format):
     assert len(sizes) > 2 and all(40_000 < size < 52_000 for size in sizes[:-1])
 
 
+@pytest.mark.slow
 def test_imported_columns_do_not_take_the_names_that_trl_reads(site, tmp_path):
     project = site.create_project("Margins", kind="classification", labels=["x", "y"], policy="1/1")
     fields = {"margin": 3, "tools": "a hammer", "chat_template_kwargs": "none"}

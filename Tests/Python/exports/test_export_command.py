@@ -62,6 +62,7 @@ def test_features_are_refused_with_the_formats_that_store_them(speech, tmp_path)
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("option", "message"),
     [("--threads=0", "from 1 to"), ("--shard-size=0", "at least one byte"), ("--shard-size=big", "such as 200MB")],
@@ -71,17 +72,20 @@ def test_bad_options_are_explained(speech, tmp_path, option, message):
     assert done.returncode == 2 and message in done.stderr
 
 
+@pytest.mark.slow
 def test_the_help_covers_options_and_subcommands():
     assert re.search(r"--shard-size.*SUBCOMMANDS:.*verify", help_text("export"), re.DOTALL)
     assert "USAGE: quorum export verify <dir>" in help_text("export", "verify")
 
 
+@pytest.mark.slow
 def test_progress_lines_are_rising_fractions(speech, tmp_path):
     done = speech.export("webdataset", tmp_path / "out", "--progress", "--json", "--fail-on", "none")
     fractions = [float(line.removeprefix("progress ")) for line in done.stderr.splitlines()]
     assert fractions == sorted(set(fractions)) and fractions[-1] == 1
 
 
+@pytest.mark.slow
 def test_a_terminal_shows_the_rate_and_the_time_left(speech, tmp_path):
     terminal, device = pty.openpty()
     command = speech.export_command("webdataset", tmp_path / "out", "--features", "whisper-80", "--fail-on", "none")

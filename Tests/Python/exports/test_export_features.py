@@ -84,6 +84,7 @@ def assert_close(actual, expected, tolerance, name=""):
     numpy.testing.assert_allclose(actual, expected, rtol=0, atol=tolerance, strict=True, err_msg=name)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("bands", [80, 128])
 def test_whisper_matches_transformers(features, bands, monkeypatch):
     from transformers.models.whisper import feature_extraction_whisper as whisper
@@ -97,6 +98,7 @@ def test_whisper_matches_transformers(features, bands, monkeypatch):
             assert_close(features(f"whisper-{bands}")[name], expected, tolerance, name)
 
 
+@pytest.mark.slow
 def test_wav2vec2_matches_transformers(features):
     from transformers import Wav2Vec2FeatureExtractor
 
@@ -105,12 +107,14 @@ def test_wav2vec2_matches_transformers(features):
         assert_close(features("wav2vec2")[name], expected, 1e-5, name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["whisper-80", "wav2vec2"])
 def test_float16_rounds_like_numpy(features, kind):
     for name in clips():
         assert_close(features(kind, "float16")[name], features(kind)[name].astype("float16"), 0, name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", OTHER_RATES)
 def test_resampling_adds_no_delay_and_no_aliases(features, rate):
     values = features("wav2vec2")[str(rate)]
@@ -122,6 +126,7 @@ def test_resampling_adds_no_delay_and_no_aliases(features, rate):
     assert numpy.abs(gain * expected + offset - actual).max() < 1e-5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", SWEPT_RATES)
 def test_a_sweep_is_as_clean_as_with_soxr_at_high_quality(features, rate):
     def faults(values):
@@ -138,6 +143,7 @@ def test_a_sweep_is_as_clean_as_with_soxr_at_high_quality(features, rate):
     assert (ours < theirs + 1).all() and ours[1] < -120, (ours, theirs)
 
 
+@pytest.mark.slow
 def test_threads_do_not_change_the_bytes(project, tmp_path):
     for threads in ("1", "4"):
         done = project.export("parquet", tmp_path / threads, "--features", "whisper-80", "--threads", threads, *NO_GATE)
@@ -145,6 +151,7 @@ def test_threads_do_not_change_the_bytes(project, tmp_path):
     assert files_of(tmp_path / "1") == files_of(tmp_path / "4")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "truncates"), [("log-mel-80", True), ("wav2vec2", False)])
 def test_truncation_is_reported(project, tmp_path, kind, truncates):
     done = project.export("parquet", tmp_path / "out", "--features", kind, *NO_GATE)
@@ -152,6 +159,7 @@ def test_truncation_is_reported(project, tmp_path, kind, truncates):
         assert ("1 recording is longer than 30 s" in text) == truncates
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", [
     lambda flac: flac[:20], lambda flac: flac[:len(flac) // 2], lambda flac: flac[:9000] + bytes(50) + flac[9050:],
 ], ids=["header", "truncated", "overwritten"])
@@ -168,6 +176,7 @@ def test_a_damaged_recording_without_a_hash_is_named(project, tmp_path, damage):
     assert not (tmp_path / "out").exists()
 
 
+@pytest.mark.slow
 def test_dtype_needs_features(project, tmp_path):
     done = project.export("parquet", tmp_path / "out", "--dtype", "float16")
     assert done.returncode == 2

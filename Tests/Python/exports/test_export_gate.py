@@ -39,6 +39,7 @@ def test_an_accepted_leak_is_recorded(leaky, tmp_path):
     assert files_of(tmp_path / "again") == files_of(out)
 
 
+@pytest.mark.slow
 def test_a_memory_limit_changes_no_byte(site, tmp_path):
     project = Project(site.lead, site.data).add_items(items(leaks=True)).add_speech(leaks=True).freeze().frozen
     for name, limit in [("free", []), ("limited", ["--memory", "512MB", "--temporary", tmp_path])]:
@@ -58,6 +59,7 @@ def test_fail_on_chooses_the_checks(leaky, tmp_path):
     assert "not checked" in (tmp_path / "none" / "README.md").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "message"), [
     (["--fail-on", "leakge"], "did you mean leakage"),
     (["--fail-on", "new"], "no earlier report"),
@@ -73,11 +75,13 @@ def test_filtered_rows_are_not_measured(leaky, tmp_path):
     assert gate_of(leaky, tmp_path / "out", "--group", "ada")["failures"] == []
 
 
+@pytest.mark.slow
 def test_a_single_split_is_marked_as_not_checked_for_leaks(leaky, tmp_path):
     assert gate_of(leaky, tmp_path / "out", "--group", "ada")["verdict"] == "skipped"
     assert "not checked for leaks" in (tmp_path / "out" / "README.md").read_text()
 
 
+@pytest.mark.slow
 def test_skipped_ties_and_stock_responses_are_no_leak(site, tmp_path):
     pairs = [
         row | {"a": "I cannot say.", "b": sentence(row["text"]), "label": "tie" if index % 6 < 2 else "ab"[index % 2]}
@@ -88,6 +92,7 @@ def test_skipped_ties_and_stock_responses_are_no_leak(site, tmp_path):
     assert gate_of(project, tmp_path / "no-ties", format="preference")["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_bookkeeping_is_no_label_leakage(site, tmp_path):
     # Both `end` and `group` determine the label.
     rows = [
@@ -98,6 +103,7 @@ def test_bookkeeping_is_no_label_leakage(site, tmp_path):
     assert gate["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_recordings_among_texts_are_no_duplicates(site, tmp_path):
     project = Project(site.lead, site.data).add_items(items(leaks=False)).add_speech(leaks=False).freeze().frozen
     assert gate_of(project, tmp_path / "out", "--fail-on", "leakage.exact_overlap")["verdict"] == "pass"
@@ -115,6 +121,7 @@ def test_recordings_are_compared_by_their_sound(site, tmp_path):
     assert done.returncode == 2 and str(damaged) in done.stderr
 
 
+@pytest.mark.slow
 def test_a_pass_mentions_recordings_that_are_too_short_to_compare(site, tmp_path):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=False, digits=1).freeze()
     done = project.frozen.export("parquet", tmp_path / "out")

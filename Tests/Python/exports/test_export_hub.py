@@ -35,6 +35,7 @@ def push(hub, folder, *options, code=0):
     return publish(folder, "--push", REPOSITORY, *options, env=hub.environment, code=code)
 
 
+@pytest.mark.slow
 def test_a_push_equals_an_upload_by_huggingface_hub_and_downloads_by_its_tag(hub, speech, exports, tmp_path):
     small = {"a.bin": b"twice", "b.bin": b"twice", "empty.bin": b""}
     folder = extended(exports["speech", "parquet"], tmp_path / "export", small)
@@ -51,6 +52,7 @@ def test_a_push_equals_an_upload_by_huggingface_hub_and_downloads_by_its_tag(hub
     run(quorum_binary(), "export", "verify", tmp_path / "download")
 
 
+@pytest.mark.slow
 def test_an_export_needs_no_folder_and_a_second_push_changes_nothing(hub, texts, tmp_path):
     for _ in range(2):
         done = export(texts, "--push", REPOSITORY, env=hub.environment | {"TMPDIR": str(tmp_path)})
@@ -76,6 +78,7 @@ def test_a_public_repository_needs_the_flag(hub, texts, exports):
     assert not hub.private and len(hub.commits) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "token", "code"), [
     (REPOSITORY, "", "invalid_settings"),
     (REPOSITORY, "hf_secret\nline", "invalid_settings"),
@@ -90,11 +93,13 @@ def test_bad_settings_stop_the_export_early_without_showing_the_token(hub, texts
     assert error["code"] == code and "secret" not in error["message"]
 
 
+@pytest.mark.slow
 def test_a_repository_with_other_data_is_refused(hub, texts):
     hub.add_commit({"data/train-00000-of-00009.parquet": b"theirs"})
     assert "train-00000-of-00009" in refusal(texts, "--push", REPOSITORY, env=hub.environment)["message"]
 
 
+@pytest.mark.slow
 def test_a_refused_export_deletes_only_the_repository_that_it_created(hub, texts):
     options = ["--push", REPOSITORY, "--group", "nobody"]
     refusal(texts, *options, env=hub.environment)
@@ -104,6 +109,7 @@ def test_a_refused_export_deletes_only_the_repository_that_it_created(hub, texts
     assert hub.files() == STARTER
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("moment", ["/api/repos/create", "/auth-check/write"])
 def test_a_refused_export_keeps_a_new_repository_that_somebody_else_has_used(hub, texts, moment):
     def commit_meanwhile(request):
@@ -125,6 +131,7 @@ def test_the_token_stays_with_the_hub(hub, exports):
     assert not any("secret" in str(request.headers) for request in hub.storage.requests)
 
 
+@pytest.mark.slow
 def test_rate_limits_outages_and_lost_responses_are_retried(hub, texts, exports):
     seen = set()
 
@@ -147,6 +154,7 @@ def test_rate_limits_outages_and_lost_responses_are_retried(hub, texts, exports)
     assert len(hub.commits) == 2
 
 
+@pytest.mark.slow
 def test_a_failed_upload_changes_no_file_and_keeps_the_folder(hub, texts, tmp_path):
     hub.storage.handle = lambda _: failure(403, "Expired")
     done = export(texts, "--out", tmp_path / "out", "--push", REPOSITORY, format="parquet", env=hub.environment, code=2)
@@ -156,6 +164,7 @@ def test_a_failed_upload_changes_no_file_and_keeps_the_folder(hub, texts, tmp_pa
     assert hub.files() == files_of(tmp_path / "out") | STARTER
 
 
+@pytest.mark.slow
 def test_a_repository_that_needs_xet_is_refused_before_any_upload(hub, exports):
     hub.large_file_mode = "xet"
     done = push(hub, exports["speech", "parquet"], code=2)
@@ -163,6 +172,7 @@ def test_a_repository_that_needs_xet_is_refused_before_any_upload(hub, exports):
     assert (hub.files(), hub.objects) == (STARTER, {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("resumes", [True, False])
 def test_an_interrupted_series_of_commits_has_no_manifest_or_tag(hub, texts, exports, tmp_path, resumes):
     many = extended(exports["text", "jsonl"], tmp_path / "many", {f"notes/{n}.txt": b"%d" % n for n in range(300)})
@@ -187,6 +197,7 @@ def notes(exports, tmp_path_factory):
     return extended(exports["text", "jsonl"], tmp_path_factory.mktemp("notes") / "export", files)
 
 
+@pytest.mark.slow
 def test_commits_grow_and_the_limit_of_commits_is_waited_out(hub, notes):
     limit = failure(429, "You have exceeded the rate limit for repository commits (128 per hour).")
     refusals = [limit] * 2
@@ -196,12 +207,14 @@ def test_commits_grow_and_the_limit_of_commits_is_waited_out(hub, notes):
     assert commit_sizes(hub)[:2] == [251, 500] and len(hub.commits) == 4
 
 
+@pytest.mark.slow
 def test_commits_shrink_again_if_a_large_one_fails(hub, notes):
     hub.api.handle = lambda request: failure(413, "Large") if request.body.count(b"\n") > 300 else hub.handle(request)
     push(hub, notes)
     assert hub.files() == files_of(notes) | STARTER and commit_sizes(hub)[:4] == [251, 500, 250, 250]
 
 
+@pytest.mark.slow
 def test_unchanged_files_are_recognised_in_a_sha256_repository(hub, exports):
     hub.object_format = "sha256"
     for _ in range(2):

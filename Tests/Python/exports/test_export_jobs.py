@@ -145,6 +145,7 @@ def test_the_jobs_of_an_older_release_are_migrated(database, tmp_path):
     assert (done["result"], done["verdict"]) == ("/api/v1/projects/2/versions/v1/exports/parquet/", None)
 
 
+@pytest.mark.slow
 def test_exporting_anyway_on_the_page(site, leaky, new_page):
     page = new_page(site.base)
     page.set_viewport_size({"width": 360, "height": 740})

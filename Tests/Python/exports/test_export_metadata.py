@@ -20,6 +20,7 @@ def test_publisher_and_licence(speech, tmp_path):
     assert metadata.license == ["https://creativecommons.org/licenses/by-sa/3.0/"]
 
 
+@pytest.mark.slow
 def test_custom_licence_and_skipped_examples(text_projects, tmp_path):
     exported(text_projects["pairwise"], "preference", tmp_path, "--licence", "Research use only")
     card = DatasetCard.load(tmp_path / "README.md")
@@ -28,12 +29,14 @@ def test_custom_licence_and_skipped_examples(text_projects, tmp_path):
     assert "3 examples were skipped" in card.text
 
 
+@pytest.mark.slow
 def test_the_dataset_size_includes_features(speech, tmp_path):
     exported(speech, "parquet", tmp_path, "--features", "wav2vec2")
     declared = DatasetCard.load(tmp_path / "README.md").data["dataset_info"]["dataset_size"]
     assert declared == pytest.approx(pyarrow.parquet.read_table(tmp_path / "data").nbytes, rel=0.1)
 
 
+@pytest.mark.slow
 def test_croissant_reads_every_column(text_projects, tmp_path):
     exported(text_projects["span"], "parquet", tmp_path, "--columns", "all")
     rows = pyarrow.parquet.read_table(next(tmp_path.glob("data/train-*"))).to_pylist()

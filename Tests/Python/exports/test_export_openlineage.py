@@ -42,6 +42,7 @@ def test_an_export_reports_its_version_and_its_output(collector, texts, tmp_path
     assert output["outputFacets"]["outputStatistics"]["rowCount"] == manifest_of(tmp_path / "out")["rows"]
 
 
+@pytest.mark.slow
 def test_a_failure_is_reported_unless_events_are_disabled(collector, texts, exports):
     transport = {"TYPE": "http", "URL": collector.url, "ENDPOINT": "/events"}
     variables = {f"OPENLINEAGE__TRANSPORT__{name}": value for name, value in transport.items()}
@@ -52,6 +53,7 @@ def test_a_failure_is_reported_unless_events_are_disabled(collector, texts, expo
     assert collector.requests[0].path == "/events"
 
 
+@pytest.mark.slow
 def test_a_signal_aborts_the_run(collector, exports):
     def interrupt(_):
         process.terminate()
@@ -65,6 +67,7 @@ def test_a_signal_aborts_the_run(collector, exports):
     events(collector, "START", "ABORT")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("response", [None, Response(status=500)])
 def test_a_broken_collector_causes_only_a_warning(collector, exports, tmp_path, response):
     collector.handle = lambda _: response
@@ -72,6 +75,7 @@ def test_a_broken_collector_causes_only_a_warning(collector, exports, tmp_path, 
     assert "COMPLETE event was not delivered" in done.stderr and (tmp_path / "out.zip").exists()
 
 
+@pytest.mark.slow
 def test_jobs_report_the_gate_and_the_stored_export(collector, tmp_path):
     data = tmp_path / "data"
     with Server(data, environment={"OPENLINEAGE_URL": collector.url}) as visitor:

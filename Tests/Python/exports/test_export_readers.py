@@ -59,6 +59,7 @@ def test_datasets_opens_the_parquet_export(exports, speech, tmp_path):
     assert not by_id
 
 
+@pytest.mark.slow
 def test_datasets_decodes_the_recordings(exports, speech, tmp_path):
     pytest.importorskip("torchcodec", exc_type=(ImportError, OSError, RuntimeError))
     folder = exports["speech", "parquet"]
@@ -70,6 +71,7 @@ def test_datasets_decodes_the_recordings(exports, speech, tmp_path):
     numpy.testing.assert_allclose(samples.data.numpy().mean(axis=0), expected, atol=1e-6)
 
 
+@pytest.mark.slow
 def test_parquet_files_are_laid_out_for_the_hub(exports):
     folder = exports["speech", "parquet"]
     for shard in manifest_of(folder)["shards"]:
@@ -87,6 +89,7 @@ def test_parquet_files_are_laid_out_for_the_hub(exports):
             assert column.has_column_index or column.path_in_schema == "audio.bytes"
 
 
+@pytest.mark.slow
 def test_webdataset_feeds_a_data_loader(exports, speech):
     folder = exports["speech", "webdataset"]
     lines = {line["id"]: line for line in lineage_of(folder)}
@@ -152,6 +155,7 @@ def test_datasets_opens_the_text_exports(exports, texts, tmp_path, format):
             assert line["split"] == split
 
 
+@pytest.mark.slow
 def test_datasets_opens_the_audio_folder(exports, speech, tmp_path):
     pytest.importorskip("torchcodec", exc_type=(ImportError, OSError, RuntimeError))
     folder = exports["speech", "jsonl"]
@@ -162,6 +166,7 @@ def test_datasets_opens_the_audio_folder(exports, speech, tmp_path):
             numpy.testing.assert_array_equal(samples, expected_samples(speech, lines[row["id"]]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", FORMATS)
 @pytest.mark.parametrize("kind", ["speech", "text"])
 def test_croissant_reads_the_rows(exports, kind, format):
@@ -236,6 +241,7 @@ def test_json_lines_name_their_recordings(exports, speech):
             numpy.testing.assert_array_equal(decoded(content), expected_samples(speech, line))
 
 
+@pytest.mark.slow
 def test_shards_roll_at_the_size_asked_for(speech, tmp_path):
     for format, limit in (("parquet", 60_000), ("webdataset", 60_000)):
         out = tmp_path / format

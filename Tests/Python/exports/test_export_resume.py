@@ -53,6 +53,7 @@ def test_a_rerun_reuses_the_shards_of_two_crashed_runs(speech, expected, tmp_pat
     assert list(tmp_path.iterdir()) == [out]
 
 
+@pytest.mark.slow
 def test_a_refused_rerun_keeps_the_finished_shards(speech, tmp_path):
     out = tmp_path / "out"
     crash(speech, "webdataset", out, lines=4)
@@ -61,6 +62,7 @@ def test_a_refused_rerun_keeps_the_finished_shards(speech, tmp_path):
     assert reused_shards(out)
 
 
+@pytest.mark.slow
 def test_per_example_files_are_reused(speech, tmp_path):
     whole, out = tmp_path / "whole", tmp_path / "out"
     lines = export(speech, "jsonl", whole, "--progress").stderr.count("progress ")
@@ -98,6 +100,7 @@ def test_an_erasure_discards_the_finished_shards(speech, tmp_path):
     assert reused_shards(out) == [] and not work.exists()
 
 
+@pytest.mark.slow
 def test_the_first_of_two_concurrent_runs_to_finish_wins(speech, expected, tmp_path):
     out = tmp_path / "out"
     with stalled_export(speech, "webdataset", out, lines=4) as (slower, pipe):
@@ -108,6 +111,7 @@ def test_the_first_of_two_concurrent_runs_to_finish_wins(speech, expected, tmp_p
     assert list(tmp_path.iterdir()) == [out]
 
 
+@pytest.mark.slow
 def test_ctrl_c_leaves_nothing(speech, tmp_path):
     with stalled_export(speech, "webdataset", tmp_path / "out", lines=2) as (process, pipe):
         process.send_signal(signal.SIGINT)

@@ -54,6 +54,7 @@ def test_an_export_is_uploaded_once_and_never_replaced(storage, texts, exports, 
     assert stored(storage, "once") == files_of(exports["text", "jsonl"])
 
 
+@pytest.mark.slow
 def test_a_killed_multipart_upload_has_no_manifest_and_a_rerun_completes(storage, exports, tmp_path):
     folder = extended(exports["speech", "jsonl"], tmp_path / "export", {"large": random.Random(0).randbytes(17 << 20)})
     out = ["--out", f"s3://{BUCKET}/killed"]
@@ -70,6 +71,7 @@ def test_a_killed_multipart_upload_has_no_manifest_and_a_rerun_completes(storage
     assert stored(storage, "killed") == files_of(folder)
 
 
+@pytest.mark.slow
 def test_a_rerun_aborts_the_unfinished_uploads_on_every_page(storage, exports):
     folder = exports["text", "jsonl"]
     manifest = (folder / "manifest.json").read_bytes()
@@ -91,6 +93,7 @@ def test_a_rerun_aborts_the_unfinished_uploads_on_every_page(storage, exports):
     assert [each.target[-1] for each in proxy.requests if each.path.endswith("/a b")] == ["1", "2", "3"]
 
 
+@pytest.mark.slow
 def test_of_two_exports_that_start_together_only_one_gets_the_prefix(storage, exports):
     rival = (exports["text", "parquet"] / "manifest.json").read_bytes()
 
@@ -115,6 +118,7 @@ def test_bytes_damaged_on_the_way_are_rejected(storage, exports, tmp_path, size)
     assert not {"manifest.json", "shard"} & stored(storage, f"damaged-{size}").keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("out", "variables", "code"), [
     (f"{BUCKET}/new", {"AWS_SECRET_ACCESS_KEY": "wrong"}, "media_refused"),
     (f"{BUCKET}/new", {"AWS_ACCESS_KEY_ID": ""}, "media_settings"),
@@ -126,11 +130,13 @@ def test_a_bad_destination_stops_the_export_early(storage, texts, out, variables
     assert refusal(texts, "--out", f"s3://{out}", env=storage.environment | variables)["code"] == code
 
 
+@pytest.mark.slow
 def test_read_only_credentials_stop_the_export_early(storage, texts):
     with Proxy(storage, lambda request: request.method not in ("GET", "HEAD") and Response(status=403)) as proxy:
         assert refusal(texts, "--out", f"s3://{BUCKET}/new", env=proxy.environment)["code"] == "media_refused"
 
 
+@pytest.mark.slow
 def test_the_api_packs_an_archive_from_the_storage(storage, tmp_path):
     data = tmp_path / "data"
     with Server(data, ["--media", MEDIA], storage.environment) as visitor:

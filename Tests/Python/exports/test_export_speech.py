@@ -33,6 +33,7 @@ def test_nemo(project, tmp_path):
         clip.assert_audio(*decoded((tmp_path / row["audio_filepath"]).read_bytes()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "labels"),
     [("classification", SOUND_CLASSES), ("rating", [2, 5]), ("multilabel", ["", 'human_speech não,_"sei"'])],
@@ -42,6 +43,7 @@ def test_nemo_has_a_label_for_every_kind(speech_projects, tmp_path, kind, labels
     assert {row["label"] for row in rows} == set(labels)
 
 
+@pytest.mark.slow
 def test_nemo_tarred(project, tmp_path):
     folder = exported(project, "nemo-tarred", tmp_path, "--shard-size", "80000") / "train"
     shards = manifest_of(tmp_path)["shards"]
@@ -140,6 +142,7 @@ def test_srt(project, tmp_path):
             assert_times(caption, clip)
 
 
+@pytest.mark.slow
 def test_webvtt(project, tmp_path):
     for path, clips in timelines(project, "vtt", tmp_path):
         for caption, clip in zip(webvtt.read(path), clips, strict=True):
@@ -148,6 +151,7 @@ def test_webvtt(project, tmp_path):
             assert_times(caption, clip)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["transcription", "classification", "rating"])
 def test_textgrid(speech_projects, tmp_path, kind):
     project = speech_projects[kind]
@@ -162,6 +166,7 @@ def test_textgrid(speech_projects, tmp_path, kind):
             clip.assert_audio(samples[round(start * rate) : round(end * rate)], rate)
 
 
+@pytest.mark.slow
 def test_ctm_estimates_times_within_each_chunk_and_says_so(project, tmp_path):
     for path, clips in timelines(project, "ctm", tmp_path):
         rows = (line.split(" ") for line in lines_of(path))
@@ -177,6 +182,7 @@ def test_ctm_estimates_times_within_each_chunk_and_says_so(project, tmp_path):
     assert "Word times are not alignments" in (tmp_path / "README.md").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "format", "options", "message"),
     [

@@ -43,6 +43,7 @@ def test_spooled_examples_are_exported_and_leave_no_file(export, tmp_path):
     assert list(tmp_path.iterdir()) == [tmp_path / "out"]
 
 
+@pytest.mark.slow
 def test_examples_that_do_not_fit_into_the_spool_are_read_again(export, tmp_path):
     def limit_file_size():
         # This leaves room for the first and the last page, but not for the second.

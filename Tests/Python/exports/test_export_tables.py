@@ -42,6 +42,7 @@ def assert_is_source_audio(flac, project, line):
     numpy.testing.assert_array_equal(soundfile.read(io.BytesIO(flac))[0], expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["parquet", "arrow"])
 @pytest.mark.parametrize("kind", ANSWER_COLUMNS)
 def test_typed_formats_keep_nested_values_and_nulls(text_projects, tmp_path, format, kind):
@@ -54,6 +55,7 @@ def test_typed_formats_keep_nested_values_and_nulls(text_projects, tmp_path, for
             assert row.get(name) == item.get(name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("features", "dtype"), [("whisper-80", "float32"), ("wav2vec2", "float16")])
 def test_arrow_is_memory_mapped_and_equals_parquet(speech, tmp_path, features, dtype):
     options = ["--features", features, "--dtype", dtype]
@@ -78,6 +80,7 @@ def test_arrow_is_memory_mapped_and_equals_parquet(speech, tmp_path, features, d
         assert_is_source_audio(audio["bytes"], speech, line)
 
 
+@pytest.mark.slow
 def test_arrow_fingerprints_depend_on_the_content(text_projects, tmp_path):
     exported(text_projects["rating"], "arrow", tmp_path / "plain")
     exported(text_projects["rating"], "arrow", tmp_path / "weighted", "--columns", "weight")
@@ -104,6 +107,7 @@ def test_the_spreadsheet_copy_has_no_formulas(text_projects, tmp_path):
     assert {row["label"] for row in rows} == {"spam", "'=ham", 'não, "sei"'}
 
 
+@pytest.mark.slow
 def test_csv_refers_to_recordings(speech, tmp_path):
     folder = exported(speech, "csv", tmp_path / "out")
     rows = {row["id"]: row for row in csv_rows(folder / "data")}
@@ -114,6 +118,7 @@ def test_csv_refers_to_recordings(speech, tmp_path):
     assert not rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "classes", "encode"),
     [

@@ -56,6 +56,7 @@ def test_conll_splits_tokens_at_span_edges_and_tags_the_longest_span(conll, text
     ]
 
 
+@pytest.mark.slow
 def test_conll_counts_the_rows_in_which_it_leaves_a_span_untagged(conll):
     def overlap(spans) -> bool:
         return any(a["start"] < b["end"] and b["start"] < a["end"] for a, b in itertools.combinations(spans, 2))
@@ -65,6 +66,7 @@ def test_conll_counts_the_rows_in_which_it_leaves_a_span_untagged(conll):
     assert caveat["rows"] == count > 0 and "overlap" in caveat["reason"]
 
 
+@pytest.mark.slow
 def test_the_conll_files_agree(conll):
     for split, rows in load(conll).items():
         blocks = (conll / f"data/{split}.conll").read_text().strip().split("\n\n")
@@ -118,6 +120,7 @@ def test_preference_keeps_conversations(text_projects, tmp_path):
     assert [row["rejected"] for row in rows] == [[message("assistant", text)] for text in ("5", "Red", "A set", "Bad")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("format", "kind"), [("conll", "rating"), ("preference", "span"), ("sklearn", "span")])
 def test_a_format_refuses_other_kinds(text_projects, tmp_path, format, kind):
     done = text_projects[kind].export(format, tmp_path / "out")

@@ -151,6 +151,7 @@ def test_verdicts_go_to_train_and_the_sample_to_validation_and_test(team):
     assert "| a judge's verdict |" in card_of(out) and "The judge did not answer `topic`" in card_of(out)
 
 
+@pytest.mark.slow
 def test_model_page_preview_card_and_manifest_give_the_exact_bound(team):
     project = Graded(team).judge().draw()
     passed, rest = project.passed(project.drawn), project.passed(project.undrawn)
@@ -172,6 +173,7 @@ def test_model_page_preview_card_and_manifest_give_the_exact_bound(team):
         assert phrase.format(**figures) in card_of(out)
 
 
+@pytest.mark.slow
 def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_conditions(team):
     project = Graded(team).judge().draw()
     project.freeze()
@@ -190,6 +192,7 @@ def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_condi
         assert (judge["rows"], judge["max_bad"], project.kept(keep)["max_bad"]) == (len(rest), bound, bound)
 
 
+@pytest.mark.slow
 def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
     project = Graded(team).judge().draw()
     bad = project.bad(project.undrawn)
@@ -198,6 +201,7 @@ def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
     assert kept["by_judge"] == len(bad) + 20 and kept["max_bad"] >= len(bad)
 
 
+@pytest.mark.slow
 def test_evidence_is_frozen_and_only_erasure_counts_against_it_later(team):
     project = Graded(team).judge().draw()
     first = project.freeze()
@@ -219,6 +223,7 @@ def test_evidence_is_frozen_and_only_erasure_counts_against_it_later(team):
     assert later["max_bad"] > earlier["max_bad"]
 
 
+@pytest.mark.slow
 def test_lost_tasks_of_the_sample_count_as_bad_and_take_no_verdict(team):
     project = Graded(team).judge().draw()
     passed, rest = project.passed(project.drawn), project.passed(project.undrawn)
@@ -231,6 +236,7 @@ def test_lost_tasks_of_the_sample_count_as_bad_and_take_no_verdict(team):
     assert manifest_of(project.export())["judge"]["max_bad"] == exact_bound(len(bad) + 3, len(passed), len(rest))
 
 
+@pytest.mark.slow
 def test_only_unanswered_ordinary_tasks_take_a_verdict(team):
     project = Graded(team, 12, policy="2/3")
     begun, gold, discarded, private, unjudged, *others = project.chats
@@ -252,6 +258,7 @@ def test_only_unanswered_ordinary_tasks_take_a_verdict(team):
     assert "Nothing bounds the bad rows" in card_of(out) and "max_bad" not in manifest_of(out)["judge"]
 
 
+@pytest.mark.slow
 def test_verdict_is_left_out_where_its_group_is_held_out(team):
     project = Graded(team, 40).judge()
     project.label(project.chats)
@@ -276,6 +283,7 @@ def team_with_local_models(tmp_path):
         yield running
 
 
+@pytest.mark.slow
 def test_changed_instructions_promise_no_bound_before_thirty_newer_labels(team_with_local_models):
     team = team_with_local_models
     project = Graded(team, 200)
@@ -305,6 +313,7 @@ def test_changed_instructions_promise_no_bound_before_thirty_newer_labels(team_w
     assert judge["max_bad"] >= sum(project.chats[task].truth["verdict"] == "fail" for task in project.undrawn)
 
 
+@pytest.mark.slow
 def test_undone_acceptance_is_not_credited_with_the_verdicts(team):
     project = Project(team)
     project.add("text", 20, prediction="good", model="grader", score=0.9)
@@ -318,6 +327,7 @@ def test_undone_acceptance_is_not_credited_with_the_verdicts(team):
     assert "labeled 20 examples" in card_of(out) and "accepted" not in card_of(out)
 
 
+@pytest.mark.slow
 def test_built_in_model_keeps_the_predictions_that_a_version_has(team):
     desk = Desk(team, tickets(400), model=None)
     desk.call("PUT", "sample", {"share": 0.1, "unit": "task"})
@@ -340,6 +350,7 @@ def test_built_in_model_keeps_the_predictions_that_a_version_has(team):
     assert export() == before
 
 
+@pytest.mark.slow
 def test_purging_a_project_removes_the_evidence(team):
     project = Graded(team, 200).judge().draw()
     project.freeze()
@@ -353,6 +364,7 @@ def test_purging_a_project_removes_the_evidence(team):
         wait_for(lambda: not any(database.read(queries, project.id).values()), "the purge")
 
 
+@pytest.mark.slow
 def test_labels_may_contain_the_signs_of_a_condition(team):
     labels = ["a", "b", "a|b", "x=1", "<5"]
     project = Project(team, labels=labels)
@@ -363,6 +375,7 @@ def test_labels_may_contain_the_signs_of_a_condition(team):
         assert project.call("POST", "version-preview", {"keep": [f"label={condition}"]})["kept"]["examples"] == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "body", "message"), [
     ("version-preview", {"keep": ["verdikt=pass"]}, "choose one of verdict, tone, topic"),
     ("version-preview", {"keep": ["why=x"]}, "choose one of verdict, tone, topic"),
@@ -379,6 +392,7 @@ def test_errors_name_what_exists(team, path, body, message):
         Graded(team, 2).judge().call("POST", path, body)
 
 
+@pytest.mark.slow
 def test_benchmark_has_no_training_split_and_no_verdict(team):
     project = Graded(team, 200).judge().draw()
     project.label(project.undrawn[:10])

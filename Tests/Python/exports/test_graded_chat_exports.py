@@ -52,6 +52,7 @@ def test_chat_writes_the_passing_chats_turn_for_turn(runs, tmp_path):
     assert "text-generation" in card and "The chats are those with `verdict=pass`." in card
 
 
+@pytest.mark.slow
 def test_chat_without_keep_teaches_the_verdict_and_warns_outside_its_files(runs, tmp_path):
     implied = runs.export("chat", tmp_path / "implied")
     named = runs.export("chat", tmp_path / "named", "--question", "verdict")
@@ -62,6 +63,7 @@ def test_chat_without_keep_teaches_the_verdict_and_warns_outside_its_files(runs,
     assert [row["messages"][-1]["content"] for row in filtered] == ["fail"] * 10
 
 
+@pytest.mark.slow
 def test_rows_chosen_by_label_get_no_agreement_coefficient(site, tmp_path):
     project = Project(site, kind="form", labels=[], form={"fields": TWO_TEXTS, "questions": [VERDICT]}, policy="2/3")
     rows = [{"id": f"t{n}", "prompt": sentence(n), "response": sentence((n, "reply"))} for n in range(20)]
@@ -81,14 +83,17 @@ def test_rows_chosen_by_label_get_no_agreement_coefficient(site, tmp_path):
     assert "labels.agreement" not in (tmp_path / "kept/croissant.json").read_text()
 
 
+@pytest.mark.slow
 def test_style_chats_needs_no_condition(runs, tmp_path):
     assert [len(row["messages"]) for row in runs.rows("chat", tmp_path / "all", "--style", "chats")] == [5] * 20
 
 
+@pytest.mark.slow
 def test_keep_filters_a_general_format(runs, tmp_path):
     assert [row["verdict"] for row in runs.rows("jsonl", tmp_path / "rows", "--keep", "verdict=fail")] == ["fail"] * 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format, options, advice", [
     ("chat", ["--keep", "verdict=passed"], "choose from pass, fail"),
     ("jsonl", ["--keep", "grade=pass"], "choose one of verdict"),
@@ -102,6 +107,7 @@ def test_unfit_options_are_explained(runs, tmp_path, format, options, advice):
     assert result.returncode != 0 and advice in result.stderr and not (tmp_path / "out").exists()
 
 
+@pytest.mark.slow
 def test_pairs_share_their_turns_whatever_the_call_ids(runs, tmp_path):
     out = tmp_path / "pairs"
     rows = sorted(runs.rows("preference", out, *PASSING), key=lambda row: row["chosen"][0]["content"])
@@ -116,6 +122,7 @@ def test_pairs_share_their_turns_whatever_the_call_ids(runs, tmp_path):
     assert skipped(out) == {} and json.loads(rows[0]["tools"]) == TOOLS
 
 
+@pytest.mark.slow
 def test_api_offers_and_exports_kept_chats(runs):
     options = runs.call("lead", "GET", f"{runs.path}/export-options")
     assert [each["name"] for each in options["formats"] if each["writes_chats"]] == ["chat", "preference"]
@@ -135,6 +142,7 @@ def test_api_offers_and_exports_kept_chats(runs):
         runs.call("lead", "POST", exports, {"format": "chat", "keep": ["verdict=good"]})
 
 
+@pytest.mark.slow
 def test_chats_stay_whole_and_lose_the_graders_fields(site, tmp_path):
     ends_with_user = [turn("user", "Hi"), turn("assistant", "Hello") | {"weight": 0}, turn("user", "Bye")]
     chats = [ends_with_user, [turn("user", "Anybody there?")], [turn("assistant", "Welcome")]]
@@ -148,6 +156,7 @@ def test_chats_stay_whole_and_lose_the_graders_fields(site, tmp_path):
     assert all(part in warnings for part in ("ends with the user", "weight 0", "without these fields: goal"))
 
 
+@pytest.mark.slow
 def test_prompt_and_reply_in_two_fields_with_a_rating(site, tmp_path):
     rows = replies([("One?", "1", 5), ("Two?", "2", 4), ("Two?", "3", 1)], "score")
     fields = [{"name": "system"}, *TWO_TEXTS, {"name": "reference_answer"}]
@@ -160,6 +169,7 @@ def test_prompt_and_reply_in_two_fields_with_a_rating(site, tmp_path):
     assert (pair["chosen"], pair["rejected"]) == ([turn("assistant", "2")], [turn("assistant", "3")])
 
 
+@pytest.mark.slow
 def test_a_condition_chooses_among_several_replies(site, tmp_path):
     fields = [{"name": name} for name in ("prompt", "reply_a", "reply_b")]
     questions = [choice("good_b", about="reply_b"), choice("good_a", about="reply_a"), choice("hard")]
@@ -170,6 +180,7 @@ def test_a_condition_chooses_among_several_replies(site, tmp_path):
     assert "say which field" in graded.export("chat", tmp_path / "which", "--keep", "hard=no").stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("about, last_replies", [(None, ["4", "6"]), ("messages", ["4", "5"])])
 def test_reply_beside_a_chat_is_not_added_to_a_finished_one(site, tmp_path, about, last_replies):
     chats = [("2+2?", ["4"], "4"), ("2+3?", ["5"], "The right answer is 5."), ("3+3?", [], "6")]
@@ -183,6 +194,7 @@ def test_reply_beside_a_chat_is_not_added_to_a_finished_one(site, tmp_path, abou
     assert sum(skipped(tmp_path / "sft").values()) == 1
 
 
+@pytest.mark.slow
 def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     team = Team(site, ["ann"], 0, labels=["pass", "fail"])
     rows = [{"text": json.dumps(agent_run(1, label)), "label": label} for label in ("pass", "fail")]
@@ -203,6 +215,7 @@ def test_project_of_one_kind_whose_texts_are_chats(site, tmp_path):
     assert "notes" not in team.call("lead", "POST", exports, {"format": "chat", "question": "label"})
 
 
+@pytest.mark.slow
 def test_texts_that_are_no_chats_need_no_warning(site, tmp_path):
     team = Team(site, ["ann"], 0, labels=["pass", "fail"])
     team.import_table('{"text": "Hello", "label": "pass"}\n', "filename=a.jsonl&as=annotations&author=ann")
@@ -212,6 +225,7 @@ def test_texts_that_are_no_chats_need_no_warning(site, tmp_path):
     assert "none of its examples is a chat" in result.stderr
 
 
+@pytest.mark.slow
 def test_each_reply_is_in_at_most_one_pair(site_on_each_database, tmp_path):
     # More rows than a page has, so that partners come from other pages. One word gives each verdict away, which
     # must not stop the export, because the verdicts are not written.
@@ -226,6 +240,7 @@ def test_each_reply_is_in_at_most_one_pair(site_on_each_database, tmp_path):
     assert (len(rows), max(uses.values()), skipped(tmp_path / "pairs")) == (220, 1, {"no partner": 33})
 
 
+@pytest.mark.slow
 def test_pairs_first_differ_in_a_reply_and_share_as_much_as_they_can(site, tmp_path):
     def chat(*texts):
         return [turn(("user", "assistant")[number % 2], text) for number, text in enumerate(texts)]
@@ -247,6 +262,7 @@ def test_pairs_first_differ_in_a_reply_and_share_as_much_as_they_can(site, tmp_p
     assert "In 1 of the rows, the chats go on" in manifest_of(tmp_path / "pairs")["warnings"][0]
 
 
+@pytest.mark.slow
 def test_pairs_need_one_split_and_two_answers(site, tmp_path):
     rows = replies([("A?", "1", "pass"), ("A?", "2", "fail"), ("B?", "3", "pass"), ("B?", "4", "fail")])
     rows += replies([("B?", "5", None)])
@@ -258,6 +274,7 @@ def test_pairs_need_one_split_and_two_answers(site, tmp_path):
     assert (skipped(tmp_path / "p"), manifest_of(tmp_path / "p")["filtered"]) == ({"partner in another split": 2}, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("prompt, split, advice", [
     ("A?", "test", "2 chats could be paired, but each is in another split"),
     ("B?", "train", "must first differ in a turn of the assistant"),
@@ -269,6 +286,7 @@ def test_export_without_pairs_names_the_cause(site, tmp_path, prompt, split, adv
     assert result.returncode != 0 and advice in result.stderr
 
 
+@pytest.mark.slow
 def test_label_leakage_stops_a_grader_and_is_shown_as_omitted_for_chats(site, tmp_path):
     graded = Graded(site, telltale_replies(60), TWO_TEXTS).freeze()
     assert "leakage.target" in graded.export("chat", tmp_path / "grader", "--question", "verdict").stderr
@@ -280,6 +298,7 @@ def test_label_leakage_stops_a_grader_and_is_shown_as_omitted_for_chats(site, tm
     assert "did not run `leakage.index`" in (tmp_path / "chats/README.md").read_text()
 
 
+@pytest.mark.slow
 def test_gate_stops_chats_whose_prompt_is_in_two_splits(site, tmp_path):
     rows = [
         {"messages": agent_run(n, sentence((split, n))), "verdict": "pass", "split": split, "group": f"{split}{n}"}
@@ -288,6 +307,7 @@ def test_gate_stops_chats_whose_prompt_is_in_two_splits(site, tmp_path):
     assert "12 of 12 test prompts are also in train" in result.stderr and not (tmp_path / "sft").exists()
 
 
+@pytest.mark.slow
 def test_gate_checks_only_the_written_rows_and_fields(site, tmp_path):
     def row(split, prompt, reference, verdict):
         texts = {"prompt": prompt, "response": prompt[::-1], "reference": reference}
@@ -300,6 +320,7 @@ def test_gate_checks_only_the_written_rows_and_fields(site, tmp_path):
     assert "quality gate stopped" in graded.export("chat", tmp_path / "failing", "--keep", "verdict=fail").stderr
 
 
+@pytest.mark.slow
 def test_pair_is_a_models_if_either_label_is(site, tmp_path):
     rows = replies([("A?", "1", "pass"), ("A?", "2", "fail"), ("B?", "3", "pass")])
     graded = Graded(site, [*rows, {"prompt": "B?", "response": "4", "judge": "fail"}], TWO_TEXTS).freeze(judge="judge")
@@ -308,6 +329,7 @@ def test_pair_is_a_models_if_either_label_is(site, tmp_path):
     assert lineage_of(tmp_path / "pairs")[1]["rejected"]["prediction"]["model"] == "judge"
 
 
+@pytest.mark.slow
 def test_erasing_the_rejected_task_counts_against_the_export(site, tmp_path):
     rows = replies([("A?", "1", "pass"), ("A?", "2", "fail"), ("B?", "3", "pass"), ("B?", "4", "fail")])
     graded = Graded(site, [row | {"group": f"g{row['response']}"} for row in rows], TWO_TEXTS).freeze()
@@ -319,6 +341,7 @@ def test_erasing_the_rejected_task_counts_against_the_export(site, tmp_path):
     assert [row["rejected"] for row in graded.rows("preference", tmp_path / "after", *PASSING)] == ["4"]
 
 
+@pytest.mark.slow
 def test_correction_is_paired_with_its_original(site, tmp_path):
     rows = replies([("A?", "Teh cat", "The cat"), ("B?", "A dog\n", "A dog"), ("C?", "a bird", "A bird")], "better")
     graded = Graded(site, rows, TWO_TEXTS, [{"name": "better", "kind": "text", "prefill": "response"}]).freeze()
@@ -328,6 +351,7 @@ def test_correction_is_paired_with_its_original(site, tmp_path):
     assert skipped(tmp_path / "pairs") == {"unchanged text": 1}
 
 
+@pytest.mark.slow
 def test_comparison_stays_the_implied_question_beside_a_correction(site, tmp_path):
     fields = [{"name": name} for name in ("prompt", "first", "second")]
     questions = [
@@ -339,6 +363,7 @@ def test_comparison_stays_the_implied_question_beside_a_correction(site, tmp_pat
         assert [row["chosen"] for row in graded.rows("preference", tmp_path / name, *options)] == ["2"]
 
 
+@pytest.mark.slow
 def test_runs_of_a_benchmark_import_with_their_rewards(site, tmp_path):
     """Such a file names no annotator, and its `task_id` is the benchmark's own."""
     runs = [{"task_id": n // 2, "reward": float(n % 2), "traj": agent_run(n // 2, f"Reply {n}")} for n in range(6)]

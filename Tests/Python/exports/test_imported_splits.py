@@ -4,6 +4,8 @@ import json
 import subprocess
 from collections import Counter
 
+import pytest
+
 from support.gate import Project, sentence
 from support.program import quorum_binary
 
@@ -48,6 +50,7 @@ def test_imported_splits_decide_and_the_ratios_divide_the_rest(site_on_each_data
     assert [version["keep_splits"] for version in project.call("GET", "versions")["versions"]] == [False, True]
 
 
+@pytest.mark.slow
 def test_the_command_says_when_it_ignores_them(site):
     project = labeled(site, [{"split": "test"}] * 4)
     assert "--keep-splits" in quorum(site, project, "version", "freeze", "--by", "lead").stdout
@@ -56,6 +59,7 @@ def test_the_command_says_when_it_ignores_them(site):
     assert "notes" not in labeled(site, [{}] * 2).call("POST", "versions", {})
 
 
+@pytest.mark.slow
 def test_the_gate_finds_a_group_that_they_divide_and_a_tie_repairs_it(site_on_each_database, tmp_path):
     site = site_on_each_database
     rows = [("ada", "train"), ("ada", "test"), ("ada", None), ("ben", "test"), ("ben", None), ("cy", "train")]
@@ -73,6 +77,7 @@ def test_the_gate_finds_a_group_that_they_divide_and_a_tie_repairs_it(site_on_ea
     assert (moved["task"], moved["before"]["split"], moved["after"]["split"]) == (tasks[1], "test", "train")
 
 
+@pytest.mark.slow
 def test_the_gate_finds_a_text_in_two_of_them(site, tmp_path):
     project = labeled(site, [{"text": sentence(row % 4), "split": "train" if row < 4 else "test"} for row in range(6)])
     project.call("POST", "versions", {"keep_splits": True})
@@ -80,6 +85,7 @@ def test_the_gate_finds_a_text_in_two_of_them(site, tmp_path):
     assert gated.returncode == 1 and "leakage.exact_overlap" in gated.stdout + gated.stderr
 
 
+@pytest.mark.slow
 def test_a_group_in_two_normalisation_forms_is_one_group(site_on_each_database, tmp_path):
     site = site_on_each_database
     rows = [{"group": f"{name} {number}"} for number in range(10) for name in ["caf\u00e9", "cafe\u0301"]]

@@ -66,6 +66,7 @@ def test_concurrent_and_later_exports_find_the_same(service):
     assert any("0 of them with identical samples" in failure["summary"] for failure in first["failures"])
 
 
+@pytest.mark.slow
 def test_a_profile_is_used_unless_it_is_outdated_or_incomplete(service):
     speech = Speech(service, leaks=False)
     assert speech.gate()["verdict"] == "pass"
@@ -80,6 +81,7 @@ def test_a_profile_is_used_unless_it_is_outdated_or_incomplete(service):
         assert speech.kept() == kept
 
 
+@pytest.mark.slow
 @ON_SQLITE
 def test_a_changed_file_without_a_hash_is_measured_again(service):
     speech = Speech(service, leaks=False)
@@ -91,6 +93,7 @@ def test_a_changed_file_without_a_hash_is_measured_again(service):
     assert speech.gate()["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @ON_SQLITE
 def test_one_equal_word_reveals_a_copy_among_fingerprints_on_disk(service, tmp_path):
     speech = Speech(service, leaks=False)
@@ -103,6 +106,7 @@ def test_one_equal_word_reveals_a_copy_among_fingerprints_on_disk(service, tmp_p
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 @ON_SQLITE
 def test_words_that_are_equal_by_chance_do_not_hide_a_noisy_copy(service):
     speech, generator = Speech(service, leaks=False), numpy.random.default_rng(0)
@@ -114,6 +118,7 @@ def test_words_that_are_equal_by_chance_do_not_hide_a_noisy_copy(service):
     assert speech.gate()["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", ["retention", "purge"])
 def test_profiles_go_with_their_recordings(service, end):
     speech = Speech(service, leaks=False)

@@ -54,6 +54,7 @@ def test_tags_stay_by_default(project, tmp_path):
     assert texts_of(exported(project.frozen, "nemo", tmp_path) / "train_manifest.json") == sorted(WITHOUT_TAGS)
 
 
+@pytest.mark.slow
 def test_tags_are_emptied_but_stay_in_the_lineage(project, tmp_path):
     exported(project.frozen, "nemo", tmp_path, "--tags", "empty", "--columns", "normalized")
     assert texts_of(tmp_path / "train_manifest.json") == sorted(WITHOUT_TAGS.values())
@@ -63,6 +64,7 @@ def test_tags_are_emptied_but_stay_in_the_lineage(project, tmp_path):
     assert manifest_of(tmp_path)["options"]["tags"] == "empty"
 
 
+@pytest.mark.slow
 def test_the_export_counts_the_tags_that_it_removed_and_names_those_that_it_doubts(project, tmp_path):
     done = project.frozen.export("nemo", tmp_path / "out", "--tags", "empty")
     assert "Tags removed: 15 ([noise] 4, [cough] 2, " in done.stdout
@@ -72,6 +74,7 @@ def test_the_export_counts_the_tags_that_it_removed_and_names_those_that_it_doub
     assert "Tags were removed from the transcripts: 15 " in (tmp_path / "out/README.md").read_text()
 
 
+@pytest.mark.slow
 def test_the_download_page_counts_the_tags(project, site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", project.root.removeprefix("/api/v1") + "/export")
@@ -80,6 +83,7 @@ def test_the_download_page_counts_the_tags(project, site, new_page):
     expect(page.locator("#warnings")).to_contain_text("Tags removed from the transcripts: 15.")
 
 
+@pytest.mark.slow
 def test_the_api_leaves_out_examples_that_have_only_tags(project):
     job = project.export("nemo", tags="omit")
     folder = project.stored_exports / job["export_name"]
@@ -87,6 +91,7 @@ def test_the_api_leaves_out_examples_that_have_only_tags(project):
     assert manifest_of(folder)["skipped"] == [{"reason": "only tags", "rows": 2}]
 
 
+@pytest.mark.slow
 def test_piper_and_coqui_read_every_line_with_its_punctuation(project, tmp_path):
     metadata = exported(project.frozen, "ljspeech", tmp_path, "--tags", "omit") / "train/metadata.csv"
     with metadata.open(encoding="utf-8") as file:
@@ -95,12 +100,14 @@ def test_piper_and_coqui_read_every_line_with_its_punctuation(project, tmp_path)
     assert sorted(piper) == sorted(coqui) == sorted(text.replace('"', "“") for text in WITHOUT_TAGS.values() if text)
 
 
+@pytest.mark.slow
 def test_kaldi_has_no_line_without_words(project, tmp_path):
     exported(project.frozen, "kaldi", tmp_path, "--tags", "empty")
     lines = (tmp_path / "data/train/text").read_text().splitlines()
     assert [len(line.split()) > 1 for line in lines] == [True] * 8
 
 
+@pytest.mark.slow
 def test_each_format_suggests_what_its_trainers_need(project, site):
     suggested = {format["name"]: format["tags"] for format in project.call("GET", "export-options")["formats"]}
     assert [suggested[name] for name in ("parquet", "nemo", "ljspeech", "srt")] == ["empty", "empty", "omit", "keep"]
@@ -110,6 +117,7 @@ def test_each_format_suggests_what_its_trainers_need(project, site):
         labels.export(tags="empty")
 
 
+@pytest.mark.slow
 def test_a_stored_export_is_made_again_if_it_removed_other_tags(project):
     def export():
         return project.stored_exports / project.export("nemo", tags="empty")["export_name"]

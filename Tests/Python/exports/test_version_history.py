@@ -59,6 +59,7 @@ def test_seeing_a_label_in_a_diff_bars_its_task(tmp_path):
         assert reader.call("POST", f"{ROOT}/assignments") is None
 
 
+@pytest.mark.slow
 def test_tags_name_one_version_and_are_audited(history, tmp_path):
     assert "tags: prod" in history.output("version", "tag", "v1", "prod", "--by", "lead")
     assert history.lead.call("POST", f"{ROOT}/versions/prod/tags", {"tag": "prod"})["name"] == "v1"
@@ -147,6 +148,7 @@ def upgraded(database, tmp_path):
         return History(visitor, data, database)
 
 
+@pytest.mark.slow
 def test_export_jobs_from_before_the_upgrade_are_traced(upgraded):
     [version] = json.loads(upgraded.output("lineage", "--source", "2", "--json"))["versions"]
     [match] = version["exports"]
@@ -154,6 +156,7 @@ def test_export_jobs_from_before_the_upgrade_are_traced(upgraded):
     assert match["matches"] == match["export"]["examples"] == 5
 
 
+@pytest.mark.slow
 def test_a_read_only_database_can_be_exported(upgraded, tmp_path):
     if upgraded.database:
         upgraded.database[1] += "&options=-cdefault_transaction_read_only%3Don"

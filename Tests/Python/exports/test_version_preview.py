@@ -51,11 +51,13 @@ def test_it_stores_nothing_and_knows_a_version_that_exists(project):
     assert (again["name"], again["is_frozen"], again["comparison"]["cause"]) == ("v1", True, None)
 
 
+@pytest.mark.slow
 def test_a_project_without_labels_has_no_rows(site_on_each_database):
     preview = Project(site_on_each_database.lead, site_on_each_database.data).call("POST", "version-preview", {})
     assert (preview["examples"], preview["splits"]) == (0, {"train": 0, "validation": 0, "test": 0})
 
 
+@pytest.mark.slow
 def test_it_compares_with_the_last_export_and_names_other_shares_as_the_cause(project):
     project.freeze().export()
     add(project, [text(40)])
@@ -67,6 +69,7 @@ def test_it_compares_with_the_last_export_and_names_other_shares_as_the_cause(pr
     assert project.call("POST", "version-preview?since=v3", {})["comparison"]["moved"] == 0
 
 
+@pytest.mark.slow
 def test_new_copies_that_connect_splits_are_named(project):
     project.freeze()
     add(project, [f"{text(number)} {text(number + 1)}" for number in range(0, 16, 2)] + [text(40)])
@@ -76,6 +79,7 @@ def test_new_copies_that_connect_splits_are_named(project):
         {"old_split": "test", "new_split": "train", "examples": len(comparison["copies"])}]
 
 
+@pytest.mark.slow
 def test_leaving_out_the_named_copies_moves_no_row(project):
     project.freeze()
     add(project, [f"{text(number)} {text(number + 1)}" for number in range(0, 16, 2)])

@@ -31,6 +31,7 @@ def test_languages_are_checked_and_spelled_as_whisper_does(site):
     assert "warnings" not in manifest_of(project.exported("parquet"))
 
 
+@pytest.mark.slow
 def test_long_clips_are_counted_and_left_out_only_on_request(site):
     rows = [{"text": tokens(444) + " [noise]"}, {"text": tokens(445)}, {"text": tokens(445), "audio": tones(17)}]
     project = Transcribed(site).add_clips(rows)

@@ -45,6 +45,7 @@ def test_unchanged_words_keep_their_times_and_the_others_are_estimated(words):
     assert times[5][0] == times[4][1] < times[5][1] < times[6][0] - 1
 
 
+@pytest.mark.slow
 def test_every_format_has_the_same_times(talk, words):
     expected = [(word, round(start, 3), round(end, 3)) for word, start, end, _ in words]
     lines = [line.split() for line in talk.export("ctm").read_text().splitlines()]
@@ -64,23 +65,27 @@ def test_every_format_has_the_same_times(talk, words):
     assert [tuple(word.values()) for word in row["word_times"]] == words
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["TextGrid", pytest.param("eaf", marks=pytest.mark.slow(release=True))])
 def test_an_export_can_be_imported_again(site, talk, words, tmp_path, format):
     again = Talk(site, tmp_path).load(f"talk.{format}", talk.export(format.lower()).read_text(), "annotations")
     assert [word[:2] for word in again.words()] == [word[:2] for word in words]
 
 
+@pytest.mark.slow
 def test_a_word_that_its_file_did_not_time_is_estimated(site, tmp_path):
     words = Talk(site, tmp_path, TALK).load("talk.json", whisperx()).correct(" ".join(WORDS)).words()
     assert [word[1:] for word in words[:5]] == [(*time, False) for time in TIMES[:5]] and words[5][3]
 
 
+@pytest.mark.slow
 def test_words_without_room_are_in_the_tier(site, tmp_path):
     talk = Talk(site, tmp_path).draft([("one", 0, 1), ("two", 1, 2), ("three", 2, 3)]).correct("so one and a two three")
     grid = textgrid.openTextgrid(talk.export("textgrid"), includeEmptyIntervals=False, reportingMode="error")
     assert " ".join(each.label for each in grid.getTier("Ann - words").entries) == "so one and a two three"
 
 
+@pytest.mark.slow
 def test_words_of_several_characters_stay_whole(site, tmp_path):
     draft = spoken("今天 天气 很 号 我们 出去")
     words = Talk(site, tmp_path).draft(draft, space="").correct("今天天气很好，我们出去。").words()
@@ -88,6 +93,7 @@ def test_words_of_several_characters_stay_whole(site, tmp_path):
     assert [word[1:] for word in words] == [(start, end, word == "号") for word, start, end in draft]
 
 
+@pytest.mark.slow
 def test_later_times_change_the_stored_export_but_not_the_version(site, tmp_path):
     talk = Talk(site, tmp_path).correct("one two")
     digest = talk.freeze()["digest"]
@@ -97,6 +103,7 @@ def test_later_times_change_the_stored_export_but_not_the_version(site, tmp_path
     assert talk.freeze()["digest"] == digest
 
 
+@pytest.mark.slow
 def test_a_models_times_follow_a_moved_cut(tmp_path, database):
     environment = {"QUORUM_PRIVATE_MODELS": "1"}
     with running_site(tmp_path / "data", database, environment) as site, ModelServer(transcribe_tones) as server:
@@ -111,6 +118,7 @@ def test_a_models_times_follow_a_moved_cut(tmp_path, database):
     assert words == [pytest.approx((w["word"].strip(), w["start"], w["end"], False), abs=2e-6) for w in heard]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_task", [False, True])
 def test_the_times_of_predict_are_imported(site, tmp_path, by_task):
     (tmp_path / "talk.wav").write_bytes(TALK)
@@ -126,6 +134,7 @@ def test_the_times_of_predict_are_imported(site, tmp_path, by_task):
     assert talk.words() == [(word["word"].strip(), word["start"], word["end"], False) for word in heard["words"]]
 
 
+@pytest.mark.slow
 def test_the_link_to_a_recording_is_a_url(site, tmp_path):
     name = "take #2 at 100%25 é?.wav"
     path = Talk(site, tmp_path, TALK, name).correct("yes").export("eaf")

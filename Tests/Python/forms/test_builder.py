@@ -51,6 +51,7 @@ def started(site, page) -> dict:
     return site.lead.call("GET", f"/api/v1/projects/{page.url.rpartition('/')[2]}")["form"]
 
 
+@pytest.mark.slow
 def test_a_file_of_chats_gets_a_form_that_can_be_tried_while_it_is_built(site, page):
     expect(page.locator("#gallery button")).to_have_count(len(JOBS))
     drop(page, "chats.jsonl", [{"messages": CHAT}])
@@ -136,6 +137,7 @@ def test_settings_change_a_form_as_far_as_it_is_not_locked(site, page):
     assert faults_of(page) == []
 
 
+@pytest.mark.slow
 def test_sources_take_a_table_with_the_pictures_that_it_names(site, page):
     team = FormTeam(site, [choice("fits")], rows=(), fields=[{"name": "image", "type": "image"}, {"name": "caption"}])
     page.goto(f"{team.path}/sources")
@@ -167,6 +169,7 @@ def test_rankings_options_trees_and_relations_can_be_built(site, page):
     assert (links["on"], links["transitive"]) == ("messages", True)
 
 
+@pytest.mark.slow
 def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page):
     team = Team(site, ["ann"], 1)
     team.answer("ann", "cat")
@@ -222,6 +225,7 @@ def test_an_open_desk_learns_of_an_added_question(site, new_page):
     assert team.votes()[1] == ['{"kind":"no","safe":"yes"}']
 
 
+@pytest.mark.slow
 def test_the_set_up_survives_a_reload_and_one_question_takes_one_key(site, page):
     rows = [{"subject": f"Order {n}", "message": f"Where is my parcel number {n}?", "town": "Oslo"} for n in range(3)]
     drop(page, "tickets.jsonl", rows)
@@ -243,6 +247,7 @@ def test_the_set_up_survives_a_reload_and_one_question_takes_one_key(site, page)
     assert page.evaluate("indexedDB.databases()") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("template", ["Compare two replies", "Rank replies"])
 def test_a_template_finds_the_chat_and_its_replies(site, page, template):
     page.get_by_role("button", name=template).click()
@@ -284,6 +289,7 @@ def test_the_preview_follows_how_a_text_is_cut(page):
     expect(shown).to_have_text("First line Second line Third line")
 
 
+@pytest.mark.slow
 def test_the_defaults_for_pairs_keep_votes_independent(site, page):
     reply = "It is a kind of stone that people find near the river, and number {} is the best known."
     drop(page, "pairs.jsonl", [
@@ -317,6 +323,7 @@ def test_a_template_keeps_the_name_and_who_labels_which_stands_before_the_button
     expect(team).to_be_checked()
 
 
+@pytest.mark.slow
 def test_a_reply_is_written_to_a_plain_prompt_and_verified(site, page):
     drop(page, "prompts.csv", "prompt\nExplain tides.\nExplain rain.\n")
     page.get_by_label("Template").select_option(label="Write a reply")
@@ -325,6 +332,7 @@ def test_a_reply_is_written_to_a_plain_prompt_and_verified(site, page):
     assert (form["fields"][0]["name"], form["questions"][0]["match"]) == ("prompt", "verify")
 
 
+@pytest.mark.slow
 def test_replies_that_are_named_after_their_models_are_compared_in_the_order_of_the_file(site, page):
     reply = "It is a kind of stone that people find near the river, and number {} is the best known."
     drop(page, "models.jsonl", [

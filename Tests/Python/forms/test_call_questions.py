@@ -40,12 +40,14 @@ def test_each_call_is_voted_on_and_exported(site, tmp_path):
         form.change_form(questions=[choice("right", each="messages"), choice("polite", each="messages", role="user")])
 
 
+@pytest.mark.slow
 def test_an_answer_needs_a_value_for_each_call(site):
     team = FormTeam(site, [RIGHT], [{"messages": THREE_CALLS}], FIELDS)
     with pytest.raises(AssertionError, match=r"each tool call of .*a list of 3 values"):
         team.answer("ann", {"right": ["yes", "yes"]})
 
 
+@pytest.mark.slow
 def test_a_chat_without_calls_needs_another_question(site):
     with pytest.raises(AssertionError, match="nothing that the questions ask about"):
         FormTeam(site, [RIGHT], [{"messages": NO_CALLS}], FIELDS)
@@ -53,6 +55,7 @@ def test_a_chat_without_calls_needs_another_question(site):
     assert json.loads(team.vote({"passes": "yes"}, {"passes": "yes"})["consensus"]["label"]) == {"passes": "yes"}
 
 
+@pytest.mark.slow
 def test_calls_apply_only_to_a_chat_without_a_role(site):
     fields = fields_of(messages="chat", replies="text[]")
     for questions, message in [
@@ -66,6 +69,7 @@ def test_calls_apply_only_to_a_chat_without_a_role(site):
             FormTeam(site, questions, (), fields)
 
 
+@pytest.mark.slow
 def test_each_result_in_a_message_becomes_a_turn(site):
     results = [{"type": "tool_result", "tool_use_id": "a", "content": [{"type": "text", "text": n} for n in "12"]},
                {"type": "tool_result", "tool_use_id": "b", "content": "3"}, {"type": "text", "text": "Go on."}]
@@ -76,6 +80,7 @@ def test_each_result_in_a_message_becomes_a_turn(site):
         {"role": "user", "content": "Go on."}]
 
 
+@pytest.mark.slow
 def test_dropped_traces_start_a_project_that_checks_an_agent(site, new_page):
     greeted = [span(n, 1, input=[*NO_CALLS, {"role": "user", "content": f"Where is parcel {n}?"}]) for n in (2, 3)]
     page = new_page(site.base)
@@ -101,6 +106,7 @@ def test_dropped_traces_start_a_project_that_checks_an_agent(site, new_page):
         expect(page.locator("main tbody").first).to_contain_text(request)
 
 
+@pytest.mark.slow
 def test_template_for_agents_shows_a_tables_tools_as_one_text(site, new_page):
     rows = [{"messages": agent_run(order, "It has shipped."), "tools": OFFERED_TOOLS} for order in range(8)]
     page = new_page(site.base)

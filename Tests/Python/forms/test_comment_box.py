@@ -69,6 +69,7 @@ def outcome(project: Project, question: str | None) -> list:
         for task in project.tasks()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_an_import_gives_the_same_tasks_and_answers(crew, case):
     settings, files = CASES[case]
@@ -80,6 +81,7 @@ def test_an_import_gives_the_same_tasks_and_answers(crew, case):
     assert outcome(grown, question) == outcome(plain, None) != []
 
 
+@pytest.mark.slow
 def test_comparisons_with_answers_can_grow(crew):
     project = Project(crew, policy="1/1", **PAIRS)
     send(project, "a.csv", PAIR_ROWS, "annotations")

@@ -74,6 +74,7 @@ def test_scrolling_links_no_spans(site, new_page):
     expect(links).to_have_count(1)
 
 
+@pytest.mark.slow
 def test_arrows_select_spans_and_their_words_and_undo_reaches_the_last_answer(site, new_page):
     question = {"name": "names", "kind": "span", "labels": ["person", "firm"]}
     team = FormTeam(site, [question], [{"text": "Jo Li Ltd hired\nAda today"}, {"text": "Next"}], policy="1/1")
@@ -89,6 +90,7 @@ def test_arrows_select_spans_and_their_words_and_undo_reaches_the_last_answer(si
     expect(page.get_by_role("dialog")).not_to_contain_text("pause")
 
 
+@pytest.mark.slow
 def test_code_wraps_stays_text_and_loads_its_highlighter_when_needed(site, new_page):
     code = 'if x:\n\n\tprint("<img src=x> &amp; $a$", """two\nlines""")  # ' + "<b>long</b> " * 30 + "\n"
     grammars = sorted({path.stem for path in (REPOSITORY / "static/vendor/prism").iterdir()} - {"core"})
@@ -108,6 +110,7 @@ def test_code_wraps_stays_text_and_loads_its_highlighter_when_needed(site, new_p
     assert copied.rstrip() == code.rstrip()
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("keys", "comment"), [
     ("Control+Enter", {}), ("Enter", {}), ("/ 3 Enter", {"why": "3"}),
 ])
@@ -119,6 +122,7 @@ def test_digits_pass_optional_texts_and_correct_the_last_choice(site, new_page, 
     assert answers(team) == [{"safe": "yes", "score": 2} | comment]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("keys, score, comment", [
     ("1 / n o 2", 1, "no2"), ("1 / o k Escape 2", 2, "ok"), ("1 / o k Tab 2", 2, "ok")])
 def test_a_digit_belongs_to_a_comment_only_while_that_is_written(site, new_page, keys, score, comment):

@@ -92,21 +92,25 @@ def test_every_kind_and_match_has_a_type(site, api):
     )
 
 
+@pytest.mark.slow
 def test_the_majority_decides(project):
     assert [json.loads(task["consensus"]["label"])["q"] for task in project.tasks()] == project.truths
 
 
+@pytest.mark.slow
 def test_a_prediction_with_one_error_is_not_correct(project):
     assert counts(project.get("/quality")["models"][0]["labels"]) == (ROWS // 2, ROWS)
     differing = project.get("/task-search?differs_from_model=m&limit=100")["tasks"]
     assert [task["id"] for task in differing] == [project.ids[n] for n in project.flawed]
 
 
+@pytest.mark.slow
 def test_a_label_that_mends_one_error_is_a_correction(project, tmp_path):
     corrected = [row["q"] for row in project.exported_rows(tmp_path / "out", "--corrected")]
     assert sorted(corrected, key=str) == sorted((project.truths[n] for n in project.flawed), key=str)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TYPES)
 def test_an_answer_with_one_error_fails_gold(site, name):
     project = Project(site, TYPES[name])
@@ -117,12 +121,14 @@ def test_an_answer_with_one_error_fails_gold(site, name):
     assert gold == {"cy": (ROWS // 2, ROWS), "ann": (ROWS, ROWS)}
 
 
+@pytest.mark.slow
 def test_errors_lower_a_persons_reliability(project):
     names = {each["id"]: each["name"] for each in project.get("/quality")["annotators"]}
     scores = {names[each["id"]]: each["score"]["value"] for each in project.quality()["annotators"]}
     assert 0.5 <= scores["cy"] < scores["ann"] == 1
 
 
+@pytest.mark.slow
 def test_votes_from_a_file_give_the_same_labels_and_agreement(project, tmp_path):
     with (tmp_path / "votes.csv").open("w") as file:
         writer = csv.writer(file)
@@ -143,6 +149,7 @@ def test_votes_from_a_file_give_the_same_labels_and_agreement(project, tmp_path)
     )
 
 
+@pytest.mark.slow
 def test_the_page_the_report_and_the_card_give_one_agreement(project, tmp_path):
     alpha = project.quality()["agreement"]["overall"]["value"]
     [check] = measure(*project.where, "--checks", "labels.agreement")["checks"]
@@ -151,6 +158,7 @@ def test_the_page_the_report_and_the_card_give_one_agreement(project, tmp_path):
     assert f"| {round(alpha, 3):g} |" in (tmp_path / "out/README.md").read_text()
 
 
+@pytest.mark.slow
 def test_evaluation_prefers_the_model_without_errors(project):
     project.add("predictions", project.truths, model="perfect")
     done = quorum("evaluate", *project.where, "--question", "q", "--model", "m", "--model", "perfect", "--json", "-")
@@ -160,11 +168,13 @@ def test_evaluation_prefers_the_model_without_errors(project):
     assert perfect == (0 if result["metric"] in ("wer", "mae", "der") else 1) != flawed
 
 
+@pytest.mark.slow
 def test_every_format_has_a_type(api):
     formats = api["components"]["schemas"]["ExportVersionRequest"]["properties"]["format"]["enum"]
     assert set(formats) == FORMATS_OF_EVERY_FORM.union(*(type.formats.split() for type in TYPES.values()))
 
 
+@pytest.mark.slow
 def test_each_format_that_is_offered_takes_the_question(project, tmp_path):
     offered = {each["name"] for each in project.get("/export-options")["formats"] if "q" in each["questions"]}
     assert offered - FORMATS_OF_EVERY_FORM == set(project.type.formats.split())
@@ -175,6 +185,7 @@ def test_each_format_that_is_offered_takes_the_question(project, tmp_path):
         assert done.returncode == 0 and json.loads(done.stdout)["rows"] >= ROWS, (format, done.stderr)
 
 
+@pytest.mark.slow
 def test_comments_reach_the_export_and_the_spreadsheet(project, tmp_path):
     assert [row["note"] for row in project.exported_rows(tmp_path / "out")] == [["I am not sure"]] * ROWS
     request = urllib.request.Request(
@@ -185,6 +196,7 @@ def test_comments_reach_the_export_and_the_spreadsheet(project, tmp_path):
     assert [row["note"] for row in rows] == ["I am not sure"] * ROWS and all(row["q"] for row in rows)
 
 
+@pytest.mark.slow
 def test_every_view_of_a_project_answers(project, api):
     """A new call is tried here without an entry."""
     prefix = "/api/v1/projects/{project}"
@@ -195,6 +207,7 @@ def test_every_view_of_a_project_answers(project, api):
             project.get(path.removeprefix(prefix))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", TYPES)
 def test_a_question_can_be_added_and_asked_of_earlier_tasks(site, name):
     type, pilot = TYPES[name], {"name": "usable", "kind": "classification", "labels": ["yes", "no"]}
@@ -206,6 +219,7 @@ def test_a_question_can_be_added_and_asked_of_earlier_tasks(site, name):
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == answer | {"usable": "yes"}
 
 
+@pytest.mark.slow
 def test_an_edge_within_the_collar_is_correct_but_changed(site, tmp_path):
     project = Project(site, TYPES["speakers"])
     project.guesses = [[first | {"start": 200}, second] for first, second in project.truths]

@@ -74,6 +74,7 @@ def test_only_pictures_that_came_with_the_table_and_fit_the_quota_are_taken(site
     assert not is_stored(site.data, picture)
 
 
+@pytest.mark.slow
 def test_a_folder_of_pictures_is_imported_and_backed_up(site, tmp_path):
     pictures = [encoded(scene(seed), "WEBP") for seed in (4, 5)]
     for folder, picture in zip(["cats", "dogs"], pictures, strict=True):
@@ -86,6 +87,7 @@ def test_a_folder_of_pictures_is_imported_and_backed_up(site, tmp_path):
     assert is_stored(tmp_path / "backup", pictures[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("main", ["text", "audio"])
 def test_a_form_with_files_comes_back_from_its_export(site, tmp_path, main):
     questions = [choice("good"), {"name": "note", "kind": "text", "match": "none"}]
@@ -105,6 +107,7 @@ def test_a_form_with_files_comes_back_from_its_export(site, tmp_path, main):
         assert download(site.lead, fields["others"][0]) == ("audio/wav", files["2.wav"])
 
 
+@pytest.mark.slow
 def test_answers_never_go_to_a_recording_with_other_fields(site):
     form = EmptyForm(site, audio="audio", said="text")
     clip = {"1.wav": recording(["digits/1"], 3)}
@@ -114,6 +117,7 @@ def test_answers_never_go_to_a_recording_with_other_fields(site):
     assert ([fields["said"] for fields in form.fields()], form.answers()) == (["one"], [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("main", ["text", "audio"])
 def test_files_need_an_allowed_type_whatever_their_name(site, main):
     form = EmptyForm(site, clip=main, photo="image")
@@ -140,6 +144,7 @@ def test_a_file_that_is_erased_while_its_corpus_is_cut_is_stored_again(site):
     assert download(site.lead, form.fields()[0]["photo"])[1] == picture
 
 
+@pytest.mark.slow
 def test_a_picture_in_s3_is_served_and_goes_with_its_purged_project(storage, tmp_path):
     picture = encoded(scene(9))
     with Server(tmp_path / "data", ["--media", MEDIA], storage.environment) as visitor:

@@ -49,6 +49,7 @@ def replies(site):
     return Frozen(site, questions, [chat(n, n) for n in range(8)], answer, CHAT, people=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["parquet", "jsonl"])
 def test_each_field_and_question_is_a_typed_column(replies, format, tmp_path):
     out = tmp_path / "out"
@@ -71,6 +72,7 @@ def test_each_field_and_question_is_a_typed_column(replies, format, tmp_path):
     assert alarms(out) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["csv", "arrow", "webdataset"])
 def test_other_general_formats_load_and_are_measured_by_question(replies, format, tmp_path):
     assert len(replies.load(format, tmp_path / "out", "--fail-on", "none")) == 4
@@ -90,6 +92,7 @@ def test_formats_of_one_label_take_a_question(replies, tmp_path):
     assert "several labels" in replies.export("csv", tmp_path / "no", "--question", "clarity").stderr
 
 
+@pytest.mark.slow
 def test_replies_keep_their_tools_and_a_finished_chat_keeps_its_turns(site, tmp_path):
     tools = [{"type": "function", "function": {"name": "look"}}]
     rows = [chat(n, n) | {"tools": tools} for n in range(4)]
@@ -107,6 +110,7 @@ def test_replies_keep_their_tools_and_a_finished_chat_keeps_its_turns(site, tmp_
     assert turns[3:] == [("tool", "4"), ("assistant", "Four"), ("user", guidelines), ("assistant", "4")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind, row", [
     ("chat", lambda ask, n: {"chosen": ["Hi", "Hello", ask, f"Yes {n}"], "rejected": ["Hi", "Hello", ask, "No"]}),
     ("text", lambda ask, n: {"system": "Be kind.", "ask": ask, "reply": n}),
@@ -121,6 +125,7 @@ def test_rows_are_grouped_by_their_prompt(site, kind, row, tmp_path):
     assert first == second != other
 
 
+@pytest.mark.slow
 def test_squad_keeps_unanswerable_questions_and_a_shared_instruction_is_no_leak(site, tmp_path):
     rules = texts(3, "rules", words=60)
     rows = [{"context": f"😀 Oslo {sentence(n)}", "question": sentence(~n), "rules": rules[n % 3]} for n in range(18)]
@@ -145,6 +150,7 @@ def test_the_same_prompt_with_other_replies_stops_the_export(site, fields, row, 
     assert alarms(tmp_path / "out")["leakage.exact_overlap"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaks", [False, True])
 def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     files = {f"{n}.png": encoded(scene(n % 5 if leaks else n)) for n in range(6)}
@@ -160,6 +166,7 @@ def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     assert "neither this form" in frozen.export("sklearn", tmp_path / "no").stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaks", [False, True])
 def test_a_recording_leaks_from_any_field(site, leaks, tmp_path):
     seeds = [0, 1, 2, 3, 4, 0 if leaks else 5]
@@ -174,6 +181,7 @@ def test_a_recording_leaks_from_any_field(site, leaks, tmp_path):
     assert ("leakage.audio" in alarms(tmp_path / "out")) == leaks
 
 
+@pytest.mark.slow
 def test_agreement_and_scores_are_by_question(replies, tmp_path):
     agreement = values(measure(*replies.where), "labels.agreement")["questions"]
     assert agreement["safe"]["values"]["krippendorff_alpha"]["nominal"] == 1
@@ -192,6 +200,7 @@ def test_agreement_and_scores_are_by_question(replies, tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_freezing_ties_rewordings_in_any_field(site):
     posts = [reworded(text) for text in TEST[:5]] + TRAIN[:50] + TEST
     team = FormTeam(site, [choice("safe")], (), [{"name": "rules"}, {"name": "post"}], "1/1")
@@ -216,6 +225,7 @@ def test_the_pages_offer_what_fits(site, replies, new_page):
     expect(page.get_by_text("Question: clarity").first).to_be_attached()
 
 
+@pytest.mark.slow
 def test_support_follows_a_raised_quorum(site, tmp_path):
     team = FormTeam(site, [choice("safe"), choice("kind", agree=2)], policy="1/2")
     answer = {"safe": "yes", "kind": "no"}

@@ -21,6 +21,7 @@ def test_every_layout_of_a_chat_gives_the_same_turns(site):
     assert form.fields() == [{"chat": CHAT}] * len(layouts)
 
 
+@pytest.mark.slow
 def test_tool_calls_and_fields_survive_deep_values(site):
     deep = json.loads(DEEP)
     replies = [
@@ -48,6 +49,7 @@ def test_texts_stay_as_written_and_every_field_identifies_an_item(site):
         form.load("id,ask,model,data\n1,a,b,d\n", "rows.csv")
 
 
+@pytest.mark.slow
 def test_what_cannot_fill_the_form_is_refused(site):
     form = EmptyForm(site, [{"name": "better", "kind": "pairwise"}], chat="chat", replies="text[]")
     for row, message in [
@@ -75,6 +77,7 @@ def test_answers_come_from_a_column_per_question_or_one_object(site):
     assert form.load(lines({"id": 2, "label": "no"}), subject="gold")["gold"] == 1
 
 
+@pytest.mark.slow
 def test_columns_of_other_names_are_chosen(site, tmp_path):
     form, table = EmptyForm(site, premise="text", hypothesis="text"), tmp_path / "rows.jsonl"
     table.write_text(lines({"s1": "a", "s2": "b", "label": "no", "annotator": "ann"}))
@@ -91,6 +94,7 @@ def test_columns_of_other_names_are_chosen(site, tmp_path):
     assert (form.fields(), form.answers()) == ([{"premise": "a", "hypothesis": "b"}], [{"good": "no"}])
 
 
+@pytest.mark.slow
 def test_a_single_default_group_is_reported(site, tmp_path):
     form, table = EmptyForm(site, ask="text", post="text"), tmp_path / "rows.jsonl"
     table.write_text(lines(*({"ask": "Is it kind?", "post": n} for n in range(10))))
@@ -98,6 +102,7 @@ def test_a_single_default_group_is_reported(site, tmp_path):
     assert "form one group" not in form.run("import", table, "--group=post")
 
 
+@pytest.mark.slow
 def test_label_studio_answers_by_control_region_and_turn(site):
     def region(control, kind, identity, value, **place):
         return {"id": identity, "from_name": control, "type": kind, "value": {kind: value} | place}
@@ -133,6 +138,7 @@ def test_label_studio_answers_by_control_region_and_turn(site):
     assert form.fields()[0]["chat"] == CHAT
 
 
+@pytest.mark.slow
 def test_argilla_responses_and_suggestions_become_whole_answers(site):
     form = EmptyForm(site, [choice("good"), NAMES], text="text", reply="text")
     answer = {"good": "yes", "names": [{"start": 8, "end": 10, "label": "person"}]}
@@ -149,6 +155,7 @@ def test_argilla_responses_and_suggestions_become_whole_answers(site):
     assert (form.answers(), done["predictions"]) == ([answer], 1)
 
 
+@pytest.mark.slow
 def test_the_preview_proposes_fields(site):
     form = EmptyForm(site, text="text")
     row = {
@@ -162,6 +169,7 @@ def test_the_preview_proposes_fields(site):
     assert not form.load(lines({"text": "It is a fine day.", "label": "a"}), to="import-previews")["form"]["needed"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names", [("title", "description"), ("description", "title")])
 def test_the_proposed_texts_keep_the_order_of_the_file(site, names):
     sentences = {"title": 1, "description": 5}
@@ -173,6 +181,7 @@ def test_the_proposed_texts_keep_the_order_of_the_file(site, names):
     assert tuple(field["name"] for field in proposed["fields"]) == names
 
 
+@pytest.mark.slow
 def test_an_edit_must_fit_the_tasks(site_on_each_database):
     form = EmptyForm(site_on_each_database, text="text")
     form.load(lines({"text": "a", "note": "b", "parts": ["c"], "photo": "d.png"}))

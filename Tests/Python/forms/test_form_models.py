@@ -132,6 +132,7 @@ def compared(site, *questions) -> FormTeam:
     return FormTeam(site, questions, rows, fields)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["pairwise", "ranking"])
 def test_a_model_is_blind_to_the_names_of_compared_fields(site, kind):
     team = compared(
@@ -154,6 +155,7 @@ def test_a_model_is_blind_to_the_names_of_compared_fields(site, kind):
         assert json.loads(served["task"]["suggestion"]) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("names", "shown"), [
     (["reply_a", "reply_b"], ["reply_a", "reply_b"]),
     (["tuned_a", "base_b"], ["A", "B"]), (["v_1", "v_2"], ["A", "B"])])
@@ -170,6 +172,7 @@ def test_only_names_that_differ_in_a_letter_stay(site, names, shown):
     assert {json.loads(served["task"]["suggestion"])["better"] for served in team.take("ann", 10)} == {"a"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("title", "name"), [
     ("Is chosen polite?", "chosen"), ("Is Tuned polite?", "A"), ("Is A polite?", "A")])
 def test_a_compared_field_that_another_question_names_stays_recognisable(site, title, name):
@@ -182,6 +185,7 @@ def test_a_compared_field_that_another_question_names_stays_recognisable(site, t
         assert json.loads(user)[name] == "good" and f'"{name}": Tuned' in system
 
 
+@pytest.mark.slow
 def test_pictures_are_sent_in_a_trial_and_in_a_run(site):
     file = io.BytesIO()
     Image.new("RGB", (8, 8), "red").save(file, "PNG")
@@ -198,6 +202,7 @@ def test_pictures_are_sent_in_a_trial_and_in_a_run(site):
     assert real == url and Image.open(io.BytesIO(base64.b64decode(made_up.split(",")[1]))).getbbox() is None
 
 
+@pytest.mark.slow
 def test_a_recogniser_fills_the_transcript(site, tmp_path):
     team = FormTeam(
         site,
@@ -219,6 +224,7 @@ def test_a_recogniser_fills_the_transcript(site, tmp_path):
     assert json.loads(team.take("ann")[0]["task"]["suggestion"])["said"].startswith("beep")
 
 
+@pytest.mark.slow
 def test_a_protocol_that_cannot_answer_is_refused(site):
     team = FormTeam(site, [choice("same")], (), [{"name": name, "type": "audio"} for name in ("one", "two")])
     with chat(dict) as server:
@@ -231,6 +237,7 @@ def test_a_protocol_that_cannot_answer_is_refused(site):
                 model_of(team).connect(server.url, api)
 
 
+@pytest.mark.slow
 def test_the_command_resumes_and_its_rows_import(site, tmp_path):
     rows = [{"dialog": [{"role": "user", "content": "Hi"}], "reply": reply} for reply in ("Hello", "Bye")]
     team = FormTeam(
@@ -265,6 +272,7 @@ def test_the_page_offers_the_protocols_of_a_form(site, new_page):
         expect(page.locator("h1")).to_contain_text("tiny is connected")
 
 
+@pytest.mark.slow
 def test_a_chat_model_ranks_and_chooses(site):
     team = FormTeam(
         site,
@@ -304,6 +312,7 @@ def test_a_chat_model_ranks_and_chooses(site):
     assert places == {("1", "Bye"), ("3", "Bye")}
 
 
+@pytest.mark.slow
 def test_links_follow_their_quotes(site):
     team = FormTeam(
         site,
@@ -338,6 +347,7 @@ def spoken(answer: dict) -> list[tuple]:
     ]
 
 
+@pytest.mark.slow
 def test_timed_words_become_segments(site, tmp_path):
     team, recording, out = speakers(site), tmp_path / "tones.wav", tmp_path / "out.jsonl"
     recording.write_bytes(bursts(2))
@@ -352,6 +362,7 @@ def test_timed_words_become_segments(site, tmp_path):
     assert json.loads(team.take("ann")[0]["task"]["suggestion"]) == found | {"words": ["Well, hello.", "Not", "long"]}
 
 
+@pytest.mark.slow
 def test_a_diarising_model_names_the_speakers(site):
     def respond(request):
         if (request.form["response_format"], request.form.get("chunking_strategy")) != (["diarized_json"], ["auto"]):
@@ -367,6 +378,7 @@ def test_a_diarising_model_names_the_speakers(site):
     assert spoken(found) == [(0, 1000, "A", "Ready?"), (800, 1500, "B", "Yes.")]
 
 
+@pytest.mark.slow
 def test_a_backend_labels_regions_which_other_models_cannot(site):
     team = speakers(site, labels=["agent", "caller"])
     regions = [
@@ -386,6 +398,7 @@ def test_a_backend_labels_regions_which_other_models_cannot(site):
     assert '<Label value="agent"/>' in server.requests[-1].json["label_config"]
 
 
+@pytest.mark.slow
 def test_times_are_never_made_up(site):
     team = speakers(site, choice("noisy"))
     with ModelServer(lambda _: {"text": "Hello"}) as server:
@@ -395,6 +408,7 @@ def test_times_are_never_made_up(site):
         assert suggestions(team, server) == [{"noisy": "no"}]
 
 
+@pytest.mark.slow
 def test_a_label_studio_backend_answers_each_question_of_a_form(site):
     questions = [
         choice("safe"),
@@ -421,6 +435,7 @@ def test_a_label_studio_backend_answers_each_question_of_a_form(site):
             {"safe": "no", "stars": 4, "names": [{"start": 0, "end": 3, "label": "person"}]}]
 
 
+@pytest.mark.slow
 def test_each_question_is_prefilled_by_the_latest_model_that_answered_it(site):
     team = FormTeam(
         site, [choice("safe"), choice("kind"), {"name": "stars", "kind": "rating"}], dispatch={"prefill": True}
@@ -432,6 +447,7 @@ def test_each_question_is_prefilled_by_the_latest_model_that_answered_it(site):
     assert json.loads(served["suggestion"]) == {"safe": "yes", "kind": "no", "stars": 2}
 
 
+@pytest.mark.slow
 def test_a_schema_has_at_most_a_thousand_labels_in_all(site):
     labels = [f"label {number}" for number in range(600)]
     team = FormTeam(site, [choice(name, labels=labels) for name in ("one", "two")])

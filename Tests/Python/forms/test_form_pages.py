@@ -39,6 +39,7 @@ def replies(site, tasks: int, policy: str) -> FormTeam:
     return FormTeam(site, QUESTIONS, rows, FIELDS, policy)
 
 
+@pytest.mark.slow
 def test_keys_drafts_offline_work_and_the_way_back(site, new_page):
     team = replies(site, 2, "2/3")
     page = open_form(new_page(site.base), "ann", team.id)
@@ -102,6 +103,7 @@ def test_values_follow_their_spans_and_texts_are_accepted_or_edited(site, new_pa
         "edited": "Ada met Bo in Oslo"}
 
 
+@pytest.mark.slow
 def test_an_expert_decides_only_what_is_contested_and_can_correct_it(site, new_page):
     team = replies(site, 1, "2/2")
     task = team.vote({"safe": "yes", "better": "b", "clarity": [4, 1], "note": "Odd table"},
@@ -237,6 +239,7 @@ def test_columns_of_other_names_fill_fields_and_questions(site, new_page, tmp_pa
     assert (form.fields(), form.answers()) == ([{"premise": "One", "hypothesis": "Two"}], [{"good": "no"}])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_list", [False, True])
 def test_an_expert_reads_comments_with_their_votes_before_choosing(site, new_page, is_list):
     texts = ["A long reply. " * 200, "Another one. " * 200]

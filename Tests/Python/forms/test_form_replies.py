@@ -32,6 +32,7 @@ def first_row(version: Frozen, format: str, question: str, out) -> tuple[dict, s
     return json.loads((out / "data/train.jsonl").read_text().splitlines()[0]), done.stdout + done.stderr
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("fields", "questions", "shown"), [
     (["prompt", "reply_a", "reply_b"], [rating("reply_a"), rating("reply_b"), BEST], ["prompt"]),
     (["task", "left", "right"], [rating("task"), rating("left"), rating("right"), BEST], ["task"]),
@@ -47,12 +48,14 @@ def test_the_prompt_of_a_written_reply_has_no_other_replies(site, tmp_path, fiel
     assert "leaves out" not in printed
 
 
+@pytest.mark.slow
 def test_a_field_that_is_only_named_like_a_reply_is_left_out_with_a_warning(site, tmp_path):
     row, printed = first_row(frozen(site, ["prompt", "old_answer"], [BEST]), "chat", "best", tmp_path / "out")
 
     assert row["messages"][0]["content"] == sentence(("prompt", 0)) and "hold replies: old_answer" in printed
 
 
+@pytest.mark.slow
 def test_the_prompt_of_a_preference_has_no_rated_reply(site, tmp_path):
     questions = [rating("third"), {"name": "better", "kind": "pairwise", "options": ["one", "two"]}]
     version = frozen(site, ["prompt", "one", "two", "third"], questions)
@@ -61,6 +64,7 @@ def test_the_prompt_of_a_preference_has_no_rated_reply(site, tmp_path):
     assert row["prompt"] == sentence(("prompt", 0))
 
 
+@pytest.mark.slow
 def test_the_gate_finds_a_prompt_that_recurs_with_other_rated_replies(site):
     version = frozen(site, ["task", "left", "right"], [rating("left"), rating("right")], lambda row: row % 5)
 

@@ -41,6 +41,7 @@ def named(value, feature):
     return [named(item, feature.feature) for item in value] if isinstance(value, list) else value
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("job", quick_or_whole(["check-caption", "classify-text"], JOBS))
 def test_a_job_is_labeled_and_its_export_loads(site, new_page, tmp_path, job):
     labeled = LabeledJob(site, new_page, job)
@@ -64,6 +65,7 @@ def test_a_job_is_labeled_and_its_export_loads(site, new_page, tmp_path, job):
         assert sorted(map(read, load(format))) == sorted(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("job", JOBS)
 def test_the_command_takes_the_file_of_a_job(site, job):
     command = [quorum_binary(), "project", "create", "--from", GALLERY / f"{job}.json", "--name", job]

@@ -113,6 +113,7 @@ def test_a_follow_up_cannot_change_an_earlier_vote(pilot):
     assert labels(pilot)[0] == YES | {"stars": 3}
 
 
+@pytest.mark.slow
 def test_a_follow_up_without_agreement_goes_to_an_expert(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     for name, stars in zip(PEOPLE, (1, 3, 5), strict=False):
@@ -122,6 +123,7 @@ def test_a_follow_up_without_agreement_goes_to_an_expert(pilot):
     assert spreadsheet(pilot)[0] == ("yes", "")
 
 
+@pytest.mark.slow
 def test_an_experts_label_is_completed_by_the_follow_up(site_on_each_database):
     team = FormTeam(site_on_each_database, [SAFE], ROWS[:1], [{"name": "text"}], policy="2/2")
     task = team.vote(YES, NO)
@@ -132,6 +134,7 @@ def test_an_experts_label_is_completed_by_the_follow_up(site_on_each_database):
     assert labels(team) == [NO | {"stars": 3}]
 
 
+@pytest.mark.slow
 def test_a_task_that_was_served_before_the_change_can_be_answered_as_it_was_shown(pilot):
     [served] = pilot.take("cy")
     pilot.change_form(questions=[SAFE, STARS])
@@ -151,6 +154,7 @@ def test_a_frozen_version_does_not_change(pilot, tmp_path):
     assert (row["title"], row["safe"], row["stars"], row["stars_votes"]) == ("One", "yes", 3, 2)
 
 
+@pytest.mark.slow
 def test_no_task_waits_for_a_retired_question(site_on_each_database):
     team = FormTeam(site_on_each_database, [SAFE, STARS], ROWS, [{"name": "text"}])
     assert team.vote(YES | {"stars": 1}, YES | {"stars": 5})["state"] == "open"
@@ -198,6 +202,7 @@ def test_a_classification_gets_a_comment_box(site_on_each_database, tmp_path):
         ("cat", []), ("dog", ["Barely"])]
 
 
+@pytest.mark.slow
 def test_a_follow_up_is_withdrawn_and_corrected_without_the_earlier_vote(pilot):
     freeze(pilot)
     pilot.change_form(questions=[SAFE, ASKED])
@@ -213,6 +218,7 @@ def test_a_follow_up_is_withdrawn_and_corrected_without_the_earlier_vote(pilot):
     assert labels(pilot)[0] == YES | {"stars": 3}
 
 
+@pytest.mark.slow
 def test_an_earlier_round_is_corrected_without_its_follow_up(pilot):
     first = pilot.answer("ann", YES)
     pilot.change_form(questions=[SAFE, ASKED])
@@ -222,6 +228,7 @@ def test_an_earlier_round_is_corrected_without_its_follow_up(pilot):
     assert pilot.votes()[1] == ['{"safe":"no","stars":1}']
 
 
+@pytest.mark.slow
 def test_a_label_that_nobody_voted_on_is_not_asked_again(site):
     team = FormTeam(site, [SAFE], ROWS[:1], [{"name": "text"}])
     team.call("lead", "POST", f"{team.path}/task-actions", {"action": "label", "label": json.dumps(NO), "filter": {}})
@@ -231,6 +238,7 @@ def test_a_label_that_nobody_voted_on_is_not_asked_again(site):
     assert labels(team) == [NO]
 
 
+@pytest.mark.slow
 def test_a_task_whose_question_is_replaced_does_not_settle_on_nothing(pilot):
     pilot.answer("ann", NO)
     pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
@@ -240,6 +248,7 @@ def test_a_task_whose_question_is_replaced_does_not_settle_on_nothing(pilot):
     assert labels(pilot) == [YES, {"stars": 2}]
 
 
+@pytest.mark.slow
 def test_the_lineage_keeps_a_decision_that_annotators_have_completed(pilot, tmp_path):
     action = {"action": "label", "label": json.dumps(NO), "tasks": [pilot.tasks()[0]["id"]]}
     pilot.call("lead", "POST", f"{pilot.path}/task-actions", action)
@@ -251,6 +260,7 @@ def test_the_lineage_keeps_a_decision_that_annotators_have_completed(pilot, tmp_
     assert len(json.loads((tmp_path / "out/lineage.jsonl").read_text())["adjudications"]) == 1
 
 
+@pytest.mark.slow
 def test_only_the_same_answer_is_a_retry(pilot):
     pilot.change_form(questions=[SAFE, NOTE])
     served = pilot.answer("ann", NO | {"note": "Rude"})
@@ -259,6 +269,7 @@ def test_only_the_same_answer_is_a_retry(pilot):
         pilot.send("ann", "POST", served, NO)
 
 
+@pytest.mark.slow
 def test_a_held_task_ends_when_its_answer_is_imported(pilot):
     [held] = pilot.take("ann")
     pilot.change_form(questions=[SAFE, STARS])
@@ -266,6 +277,7 @@ def test_a_held_task_ends_when_its_answer_is_imported(pilot):
     assert pilot.take("ann") == []
 
 
+@pytest.mark.slow
 def test_a_question_that_nobody_was_asked_lowers_no_figure(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     assert {each["name"] for each in pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]} == {"ann", "bob"}
@@ -280,6 +292,7 @@ def test_a_question_that_nobody_was_asked_lowers_no_figure(pilot):
         )
 
 
+@pytest.mark.slow
 def test_undoing_an_earlier_decision_keeps_the_follow_up(pilot):
     correction = {"label": NO, "replaces": pilot.tasks()[0]["consensus"]["label"]}
     done = pilot.call("lead", "POST", f"/tasks/{pilot.tasks()[0]['id']}/corrections", correction)
@@ -292,6 +305,7 @@ def test_undoing_an_earlier_decision_keeps_the_follow_up(pilot):
     assert labels(pilot)[0] == YES | {"stars": 3}
 
 
+@pytest.mark.slow
 def test_an_expert_who_has_decided_a_task_can_decide_its_follow_up(site_on_each_database):
     team = FormTeam(site_on_each_database, [SAFE], ROWS[:1], [{"name": "text"}], policy="2/2")
     team.vote(YES, NO)
@@ -304,6 +318,7 @@ def test_an_expert_who_has_decided_a_task_can_decide_its_follow_up(site_on_each_
     assert labels(team) == [NO | {"stars": 4}]
 
 
+@pytest.mark.slow
 def test_a_correction_keeps_the_value_of_a_retired_question(site):
     team = FormTeam(site, [SAFE, STARS], policy="1/1")
     task = team.vote(YES | {"stars": 2})
@@ -312,6 +327,7 @@ def test_a_correction_keeps_the_value_of_a_retired_question(site):
     assert labels(team) == [NO | {"stars": 2}]
 
 
+@pytest.mark.slow
 def test_imported_answers_to_the_new_question_join_the_earlier_ones(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     task = pilot.tasks()[0]["id"]
@@ -319,6 +335,7 @@ def test_imported_answers_to_the_new_question_join_the_earlier_ones(pilot):
     assert labels(pilot)[0] == YES | {"stars": 4} and len(pilot.votes()[0]) == 2
 
 
+@pytest.mark.slow
 def test_items_without_ids_are_recognised_after_the_fields_have_changed(site_on_each_database):
     team = Team(site_on_each_database, PEOPLE, 0)
     table = "text,title\nFirst,One\nSecond,Two\n"
@@ -330,6 +347,7 @@ def test_items_without_ids_are_recognised_after_the_fields_have_changed(site_on_
     assert [task["chunk"]["fields"]["title"] for task in team.tasks()] == ["One", "Two", "Three", "Another"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(6, 60)))
 def test_whatever_happens_people_who_agree_settle_every_question(site_on_each_database, seed):
     chance = random.Random(seed)
@@ -382,6 +400,7 @@ def test_whatever_happens_people_who_agree_settle_every_question(site_on_each_da
         assert all(label[name] == "yes" for name in needed if not name.startswith("blank"))
 
 
+@pytest.mark.slow
 def test_a_vote_against_an_added_question_still_lowers_agreement(pilot):
     pilot.change_form(questions=[SAFE, ASKED])
     for name, stars in [("cy", 1), ("dee", 5), ("eve", 5)]:
@@ -390,6 +409,7 @@ def test_a_vote_against_an_added_question_still_lowers_agreement(pilot):
     assert (label["support"], label["votes"]) == (4, 5)
 
 
+@pytest.mark.slow
 def test_what_has_settled_is_shown_as_settled_under_a_higher_quorum(pilot):
     pilot.change({"policy": "3/5"})
     pilot.change_form(questions=[SAFE, ASKED])
@@ -401,6 +421,7 @@ def test_what_has_settled_is_shown_as_settled_under_a_higher_quorum(pilot):
     assert pilot.tasks()[0]["reason"] == "Every question has reached its quorum."
 
 
+@pytest.mark.slow
 def test_answers_are_compared_with_a_reviewer_only_on_what_the_reviewer_decided(pilot):
     def compared():
         people = pilot.call("lead", "GET", f"{pilot.path}/quality")["annotators"]
@@ -415,12 +436,14 @@ def test_answers_are_compared_with_a_reviewer_only_on_what_the_reviewer_decided(
     assert compared() == [0, 0, 1, 1]
 
 
+@pytest.mark.slow
 def test_a_restored_original_question_cannot_be_asked_on_its_own(pilot):
     pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
     with refusal(422, "original questions"):
         pilot.change_form(questions=[SAFE | {"earlier_tasks": "ask"}, STARS])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("added", "label"), [(STARS, YES), (ASKED, None)])
 def test_the_first_answer_of_a_project_is_accepted_under_the_earlier_form(site, added, label):
     team = FormTeam(site, [SAFE], ROWS[:1], [{"name": "text"}], policy="1/1")

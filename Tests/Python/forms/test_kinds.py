@@ -39,6 +39,7 @@ def labeled(tmp_path_factory):
     return {name: LabeledProject(folder / "data", name, "") for name in KINDS}, folder
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", KINDS)
 def test_exports_hold_the_answers_as_values(labeled, name):
     projects, folder = labeled
@@ -57,6 +58,7 @@ def test_exports_hold_the_answers_as_values(labeled, name):
     assert [json.loads(line)[kind["column"]] for line in lines] == [kind["value"]] * 6
 
 
+@pytest.mark.slow
 def test_a_lead_sees_how_far_ratings_agree_in_their_order(labeled):
     projects, folder = labeled
     version = ["--data", str(folder / "data"), "--project", "rating", "--version", "v1"]
@@ -66,6 +68,7 @@ def test_a_lead_sees_how_far_ratings_agree_in_their_order(labeled):
     assert found["krippendorff_alpha"]["ordinal"] == pytest.approx(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", KINDS)
 def test_each_kind_is_answered_by_keys_alone(site, new_page, name):
     project = site.create_project(f"Keys for {name}", kind=name, policy="1/1", **KINDS[name]["project"])

@@ -1,5 +1,7 @@
 """The size of a tree of labels, and the ways to write one."""
 
+import pytest
+
 from support.forms import FormTeam, choice
 from support.review import refused
 
@@ -26,6 +28,7 @@ def test_a_full_tree_is_converted_and_renamed(site):
         change(site, team, "add", ["C"])
 
 
+@pytest.mark.slow
 def test_only_a_tree_takes_long_labels(site):
     for settings, length in [({}, 100), ({"match": "path"}, 300)]:
         team = FormTeam(site, [choice("topic", **settings)])
@@ -34,6 +37,7 @@ def test_only_a_tree_takes_long_labels(site):
             change(site, team, "add", ["x" * (length + 1)])
 
 
+@pytest.mark.slow
 def test_arrows_separate_levels(site):
     team = FormTeam(site, [
         choice("topic", match="path", labels=["A/V", "A/V > TV", "IT > PC"], label_descriptions={"IT > PC": "Desks"}),

@@ -20,6 +20,7 @@ def submit(page) -> None:
         press(page, "Control+Enter")
 
 
+@pytest.mark.slow
 def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
     ratings = [rating(f"{side}_score", title="How good is it?", about=side) for side in ("old", "new")]
     team = FormTeam(site, [*ratings, BETTER], REPLIES, policy="1/1", guidelines="Correct comes first.")
@@ -68,6 +69,7 @@ def test_replies_keep_their_names_while_a_question_uses_them(site, new_page):
     expect(page.locator(".sides > *", has_text="Poor reply").locator(".field-title")).to_have_text("A")
 
 
+@pytest.mark.slow
 def test_a_question_can_only_be_about_a_field(site):
     with pytest.raises(AssertionError, match="422.*about"):
         FormTeam(site, [rating("score", about="nothing")])
@@ -174,6 +176,7 @@ def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):
     assert answers(team) == [{"names": [{"start": start, "end": start + 5, "label": "person"} for start in (0, 23)]}]
 
 
+@pytest.mark.slow
 def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_question(site, new_page):
     labels = ["yes", "no", "exchange_rate", "terminate_account"]
     questions = [choice("safe", title="Safe?"), choice("kind", title="Kind?") | {"labels": labels}]

@@ -4,6 +4,7 @@ import json
 
 import pyarrow as pa
 import pyarrow.parquet as pq
+import pytest
 
 from support.exports import manifest_of
 from support.form_imports import EmptyForm, lines
@@ -35,6 +36,7 @@ def test_an_object_shows_and_exports_only_its_text(site, tmp_path):
     assert [json.loads(item) for item in form.fields()[1]["choices"]] == unclear
 
 
+@pytest.mark.slow
 def test_equal_replies_give_no_empty_repeated_or_contradictory_pair(site, tmp_path):
     form = asking(site, ORDER)
     row = {"choices": ["Hi", "Hi", "Go"], "annotator": "ann"}
@@ -45,6 +47,7 @@ def test_equal_replies_give_no_empty_repeated_or_contradictory_pair(site, tmp_pa
         "identical responses": 2, "repeated pair": 1, "ranked both ways": 2}
 
 
+@pytest.mark.slow
 def test_an_answer_is_a_position_a_letter_or_a_text(site, tmp_path):
     form = asking(site, BEST)
     choices = {"city": ["Rome", "Paris"], "sum": ["1", "2", "30"], "blood": ["B", "A"]}
@@ -64,6 +67,7 @@ def test_an_answer_is_a_position_a_letter_or_a_text(site, tmp_path):
     assert (asked["content"], reply["content"]) == ("question: city\n\nchoices:\nA. Rome\nB. Paris", "Paris")
 
 
+@pytest.mark.slow
 def test_arcs_options_go_by_their_own_labels(site, tmp_path):
     rows = [
         {"question": keys, "choices": {"text": list("xyz"), "label": list(keys)}, "best": keys[1], "annotator": "a"}

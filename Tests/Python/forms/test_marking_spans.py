@@ -26,6 +26,7 @@ def submit(page) -> None:
         press(page, "Control+Enter")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "names"), [
     (LATIN, ["UN", "EU", LATIN[23:82], "Harbour", "Upper", "Waverley"]),
     pytest.param(ARABIC, ["ليلى", "سامي", ARABIC[16:62], "القاهرة"], marks=pytest.mark.slow(release=True)),

@@ -52,6 +52,7 @@ def test_relations_come_from_doccano_and_prodigy(site, name, record):
     assert team.answers() == [{"names": NAMES, "links": [{"from": 0, "to": 1, "label": "founded"}]}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_nested", [False, True])
 def test_squad_is_imported(site, is_nested):
     team = EmptyForm(site, [{"name": "answer", "kind": "span", "labels": ["answer"]} | {"on": "context"}],
@@ -78,6 +79,7 @@ NESTED = """<Text name="t" value="$text"/><Choices name="q" toName="t" choice="m
   <Choice value="Sport"><Choice value="Tennis"/></Choice><Choice value="Food"/></Choices>"""
 
 
+@pytest.mark.slow
 def test_nested_choices_are_paths(site):
     team, _ = from_label_studio(site, NESTED)
     add_export(team, {"text": TEXT}, "choices", {"choices": [["Sport", "Tennis"], ["Food"]]})
@@ -90,6 +92,7 @@ def test_a_value_that_cannot_be_read_is_reported_and_is_no_empty_answer(site):
     assert team.votes() == [[]] and "has a value that cannot be read (row 1)" in report["left_out"][-1]
 
 
+@pytest.mark.slow
 def test_what_changes_in_a_configuration_is_named(site):
     team, dropped = from_label_studio(site, """<Text name="t" value="$text"/>
       <Choices name="q" toName="t"><Choice value="c1" html="&lt;b&gt;Polite&lt;/b&gt;"/><Choice value="c2"/></Choices>
@@ -98,6 +101,7 @@ def test_what_changes_in_a_configuration_is_named(site):
     assert any('"answer"' in sentence for sentence in dropped)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tag, data, shown", [
     ('<Text name="t" value="$doc.body"/>', {"doc": {"body": TEXT}}, TEXT),
     ('<Paragraphs name="t" value="$talk" nameKey="who" textKey="said"/>', {"talk": [{"who": "user", "said": TEXT}]},
@@ -116,6 +120,7 @@ def dialogue(role: str, content: str, *turns: tuple[str, str], **more) -> list[d
     return [{role: who, content: said} | more for who, said in turns]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("role, content", [("a", "b"), ("b", "a"), ("text", "speaker"), ("author", "line")])
 def test_the_keys_of_a_configuration_say_who_speaks(site, role, content):
     team, _ = from_label_studio(site, f"""<Paragraphs name="t" value="$talk" nameKey="{role}" textKey="{content}"/>
@@ -125,6 +130,7 @@ def test_the_keys_of_a_configuration_say_who_speaks(site, role, content):
     assert team.tasks()[0]["chunk"]["fields"]["talk"] == dialogue("role", "content", *turns)
 
 
+@pytest.mark.slow
 def test_without_such_keys_a_guess_is_shown_and_a_doubt_is_refused(site):
     form = EmptyForm(site, talk="chat")
     short, long = [("Passenger", "Hi"), ("Conductor", "Yes")], [("Passenger", "Hi"), ("Conductor", "How can I help?")]
@@ -169,6 +175,7 @@ def test_a_chat_keeps_weights_and_tool_calls(site, tmp_path):
     assert json.loads(row["messages"][3]["tool_calls"][0]["function"]["arguments"]) == CALL["function"]["arguments"]
 
 
+@pytest.mark.slow
 def test_plain_pairs_are_strings_or_messages(site, tmp_path):
     questions = [{"name": "better", "kind": "pairwise"}, {"name": "why", "kind": "text", "match": "none"}]
     team = Frozen(
@@ -192,6 +199,7 @@ def test_chats_without_a_shared_prompt_are_skipped_and_counted(site, tmp_path):
     assert len(rows_of(team, "preference", tmp_path / "all", "--style", "empty-prompts")) == 2
 
 
+@pytest.mark.slow
 def test_several_spans_are_no_alternatives_for_squad(site, tmp_path):
     rows = [{"context": f"{TEXT} in {year}", "question": "Who?"} for year in (1990, 1991)]
     question = RELATIONS[0] | {"on": "context"}
@@ -200,6 +208,7 @@ def test_several_spans_are_no_alternatives_for_squad(site, tmp_path):
     assert len(rows_of(team, "squad", tmp_path / "all", "--style", "alternative-answers")) == 2
 
 
+@pytest.mark.slow
 def test_pictures_reach_webdataset_and_chat(site, tmp_path):
     picture = encoded(scene(1))
     fields = [{"name": "image", "type": "image"}]
@@ -213,6 +222,7 @@ def test_pictures_reach_webdataset_and_chat(site, tmp_path):
     assert [(tmp_path / "chat" / path).read_bytes() for path in row["images"]] == [picture]
 
 
+@pytest.mark.slow
 def test_doccanos_comments_are_taken_or_reported(site):
     record = lines({"id": 1, "text": TEXT, "label": ["yes"], "Comments": ["Unsure"]})
     questions = [{"name": "label", "kind": "classification", "labels": ["yes", "no"]}]

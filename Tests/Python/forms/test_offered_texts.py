@@ -32,6 +32,7 @@ def other_answer(job: str) -> dict:
     return first | changes[job] if job in changes else ANSWERS[job][1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("job", JOBS)
 def test_what_a_person_is_served_does_not_depend_on_a_colleagues_answer(crew, job):
     project = job_project(crew, job)
@@ -68,6 +69,7 @@ def test_a_conditional_text_is_offered_once_the_condition_is_committed(crew):
     assert json.loads(project.tasks()[0]["consensus"]["label"]) == written
 
 
+@pytest.mark.slow
 def test_a_commitment_follows_a_renamed_label_and_opens_only_its_own_texts(crew):
     project = job_project(crew, "check-caption")
     project.answer("ann", {"accurate": "no", "rewritten": "A red boat."})

@@ -36,6 +36,7 @@ def names(answers: list[list]) -> list[dict]:
     return [{"names": own} for own in answers]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("similarity", [0, 0.7])
 @pytest.mark.parametrize("marks", [
     [("Jordan Lake", "person"), ("Jordan Lake", "firm"), ("Jordan Lake", "place")],
@@ -51,10 +52,12 @@ def test_words_that_everybody_marked_in_another_way_are_contested(site, marks, s
         "draft": [ADA, OSLO], "undecided": [{"part": own, "votes": 1} for own in disputed]}
 
 
+@pytest.mark.slow
 def test_a_span_of_one_person_is_outvoted(site):
     assert label(FormTeam(site, [NAMES], ROWS).vote(*names(ONE_STRAY))) == {"names": [ADA, OSLO]}
 
 
+@pytest.mark.slow
 def test_one_more_answer_settles_the_label_of_marked_words(site):
     team = FormTeam(site, [NAMES], ROWS)
     task = team.vote(*names(THREE_LABELS))
@@ -63,6 +66,7 @@ def test_one_more_answer_settles_the_label_of_marked_words(site):
     assert label(team.vote({"names": THREE_LABELS[1]})) == {"names": THREE_LABELS[1]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("links", [
     [link(0, 1, "knows"), link(0, 1, "pays"), link(0, 1, "visits")], [link(0, 1), link(1, 0), link(0, 1, "pays")],
 ], ids=["labels", "directions"])
@@ -72,6 +76,7 @@ def test_a_relation_that_everybody_drew_in_another_way_is_contested(site, links)
     assert task["state"] == "contested" and json.loads(task["agreed"])["links"] == [link(0, 2)]
 
 
+@pytest.mark.slow
 def test_each_turn_keeps_what_everybody_marked(site):
     chat = [{"role": "assistant", "content": TEXT}] * 2
     tags = {"name": "tags", "kind": "multilabel", "labels": LABELS, "each": "chat"}
@@ -87,12 +92,14 @@ def test_each_turn_keeps_what_everybody_marked(site):
     assert len(task["questions"]["names"]["elements"][1]["details"]["undecided"]) == 3
 
 
+@pytest.mark.slow
 def test_the_agreed_spans_keep_their_answers_and_relations(site):
     task = FormTeam(site, [NAMES, choice("known", each="names"), LINKS], ROWS).vote(*(
         {"names": own, "known": ["yes", "yes", "no"], "links": [link(0, 1), link(0, 2)]} for own in THREE_LABELS))
     assert json.loads(task["agreed"]) == {"names": [ADA, OSLO], "known": ["yes", "no"], "links": [link(0, 1)]}
 
 
+@pytest.mark.slow
 def test_tasks_that_an_earlier_release_settled_are_found_and_reopened(tmp_path):
     data = tmp_path / "data"
     data.mkdir()
@@ -120,6 +127,7 @@ def test_tasks_that_an_earlier_release_settled_are_found_and_reopened(tmp_path):
             assert lead.call("GET", f"{path}/tasks")["tasks"] == before
 
 
+@pytest.mark.slow
 def test_a_reviewers_label_that_omits_a_name_is_found_but_not_reopened(site_on_each_database):
     team = Team(site_on_each_database, PEOPLE, 0, "2/3", kind="span", labels=LABELS)
     team.import_table("text\n" + "".join(f"{TEXT} {number}\n" for number in range(4)))
@@ -142,6 +150,7 @@ def test_a_reviewers_label_that_omits_a_name_is_found_but_not_reopened(site_on_e
     assert {each["reason"]: each["count"] for each in action["unchanged"]} == {"not_voted": 3, "same_label": 1}
 
 
+@pytest.mark.slow
 def test_reopening_applies_a_raised_quorum_and_its_undo_spares_later_work(site_on_each_database):
     team = Team(site_on_each_database, PEOPLE, 2)
     for _ in range(2):

@@ -30,6 +30,7 @@ def agreement(*arguments) -> dict:
     return check
 
 
+@pytest.mark.slow
 def test_labels_without_an_added_question_do_not_justify_accepting_it(site):
     team = FormTeam(site, [choice("label")], items(160), TEXT, "1/1")
     drawn = team.call("lead", "PUT", f"{team.path}/sample", {"share": 0.35})["sample"]["undecided"]
@@ -41,6 +42,7 @@ def test_labels_without_an_added_question_do_not_justify_accepting_it(site):
     assert (offer["sample_size"], offer["tasks"]) == (len(drawn), 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("contested, verdict", [(1, "pass"), (10, "warn")])
 def test_agreement_does_not_pass_by_leaving_out_contested_tasks(site, contested, verdict):
     team = FormTeam(site, [choice("safe")], items(20), TEXT, "2/2")
@@ -51,6 +53,7 @@ def test_agreement_does_not_pass_by_leaving_out_contested_tasks(site, contested,
     assert check["verdict"] == verdict and "still contested" in check["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question, fields", [
     ({"name": "stars", "kind": "rating"}, TEXT),
     ({"name": "stars", "kind": "rating", "each": "text"}, [{"name": "text", "list": True}]),
@@ -96,6 +99,7 @@ def test_a_version_has_no_votes_on_a_private_task(site):
     assert "alpha 1.000" in agreement(*frozen(team))["summary"]
 
 
+@pytest.mark.slow
 def test_a_sole_question_about_each_item_has_one_figure(site):
     question = {"name": "stars", "kind": "rating", "each": "replies"}
     team = FormTeam(site, [question], [{"replies": ["a", "b", "c"]}], [{"name": "replies", "list": True}])
@@ -104,6 +108,7 @@ def test_a_sole_question_about_each_item_has_one_figure(site):
     assert quality["agreement"] == quality["questions"][0]["agreement"]
 
 
+@pytest.mark.slow
 def test_relations_are_scored_between_the_models_own_entities(site, tmp_path):
     team = FormTeam(site, [
         {"name": "entities", "kind": "span", "labels": ["person", "place"]},
@@ -116,6 +121,7 @@ def test_relations_are_scored_between_the_models_own_entities(site, tmp_path):
         assert json.loads(done.stdout)["scores"][0]["value"] == expected
 
 
+@pytest.mark.slow
 def test_relations_between_different_entities_are_not_voted_on(tmp_path):
     votes = tmp_path / "votes.jsonl"
     for second, status in [(LINKED, 0), (REORDERED, 2)]:
@@ -125,6 +131,7 @@ def test_relations_between_different_entities_are_not_voted_on(tmp_path):
     assert "list different 'entities'" in done.stderr
 
 
+@pytest.mark.slow
 def test_opposite_rankings_are_not_taken_for_equal_sets(tmp_path):
     (tmp_path / "votes.jsonl").write_text(lines(*(
         {"task": task, "worker": f"w{step}", "label": order[::step]}
@@ -132,6 +139,7 @@ def test_opposite_rankings_are_not_taken_for_equal_sets(tmp_path):
     assert agreement(tmp_path / "votes.jsonl")["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_numbers_that_agree_as_a_scale_get_that_figure_too(tmp_path):
     (tmp_path / "votes.jsonl").write_text(lines(*(
         {"task": task, "worker": f"w{shift}", "label": task % 8 + shift} for task in range(40) for shift in (0, 1))))
@@ -145,11 +153,13 @@ def voted(site, quorum_rule, answer, people):
     return team
 
 
+@pytest.mark.slow
 def test_low_agreement_only_warns_if_one_annotator_causes_it(site):
     check = agreement(*frozen(voted(site, "2/3", lambda n, person: n if person else n // 2, 3)))
     assert check["verdict"] == "warn" and "alone causes it: the others reach 1.000" in check["summary"]
 
 
+@pytest.mark.slow
 def test_low_agreement_fails_until_a_reviewer_has_set_the_labels(site):
     team = voted(site, "2/3", lambda n, person: n + (n % 3 == person), 3)
     tasks = team.call("lead", "GET", f"{team.path}/tasks")["tasks"]

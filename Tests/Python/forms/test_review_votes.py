@@ -42,6 +42,7 @@ def votes_on(options) -> list[int]:
     return options.evaluate_all("(all) => all.map((option) => option.querySelectorAll('.dots i').length)")
 
 
+@pytest.mark.slow
 def test_comments_stand_beside_the_reply_that_their_authors_chose(site, new_page):
     row = {"prompt": "Which reading is kept?", "heron": "A long reply. " * 400, "otter": "Another one. " * 400}
     better = {"name": "better", "kind": "pairwise", "options": ["heron", "otter"]}
@@ -126,6 +127,7 @@ def test_the_labels_with_votes_come_first_among_many(site, new_page, settings):
     assert decide(page, team) == {"topic": last}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "labels", [MANY[:4], pytest.param(MANY, marks=pytest.mark.slow(release=True))], ids=["short", "long"])
 def test_each_disputed_label_of_a_set_waits_for_a_decision(site, new_page, labels):
@@ -161,6 +163,7 @@ def test_sets_of_options_and_of_paths_are_decided_in_a_form(site, new_page):
     assert decide(page, team) == {"good": [2], "about": ["Farm/Cows", "Pets/Cats"]}
 
 
+@pytest.mark.slow
 def test_letters_take_rankings_and_texts_and_a_slash_starts_writing(site, new_page):
     team = FormTeam(site, [
         {"name": "order", "kind": "ranking", "options": "replies", "ties": False},
@@ -178,6 +181,7 @@ def test_letters_take_rankings_and_texts_and_a_slash_starts_writing(site, new_pa
     assert decide(page, team) == {"order": [[2], [1], [0]], "gist": "They met in Oslo", "title": "a bad 10"}
 
 
+@pytest.mark.slow
 def test_the_disputed_words_of_a_transcript_are_decided_where_they_are(site, new_page):
     team = Team(site, PEOPLE, 0, "2/2", kind="transcription", labels=[], match="word")
     site.upload_speech(team.project)

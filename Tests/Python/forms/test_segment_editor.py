@@ -71,6 +71,7 @@ def test_undoing_a_rating_keeps_the_segments_and_their_own_steps(site, new_page)
     assert (len(answer["turns"]), answer["score"]) == (1, 3)
 
 
+@pytest.mark.slow
 def test_a_minute_of_two_speakers_by_keyboard_alone(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 60)
     page = ready(open_form(new_page(site.base), "ann", team.id))
@@ -170,6 +171,7 @@ def test_a_finger_and_the_mouse_mark_events_whose_label_decides_what_is_asked(si
         {"start": pytest.approx(3000, abs=60), "end": 12_000, "label": "noise"}]}]
 
 
+@pytest.mark.slow
 def test_typing_after_drawing_on_the_waveform_writes_the_transcript(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 12)
     page = ready(open_form(new_page(site.base), "ann", team.id))

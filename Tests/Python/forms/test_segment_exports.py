@@ -54,12 +54,14 @@ def test_utterances_are_the_samples_of_the_upload(talks, tmp_path):
     assert all(vote["supports"] for task in tasks for vote in task["annotations"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["nemo", "kaldi", "ljspeech", "common-voice"])
 def test_speech_formats_imply_the_utterances(talks, tmp_path, format):
     files = sorted([*talks.exported(format, tmp_path).rglob("*.wav"), *tmp_path.rglob("*.flac")])
     assert [round(soundfile.info(file).duration * 1000) for file in files] == [b - a for a, b in TIMES] * 3
 
 
+@pytest.mark.slow
 def test_pyannote_reads_clips_and_sources(talks, tmp_path):
     registry = Registry()
     registry.load_database(talks.exported("rttm", tmp_path) / "database.yml")
@@ -74,6 +76,7 @@ def test_pyannote_reads_clips_and_sources(talks, tmp_path):
     assert len(turns.labels()) == 4
 
 
+@pytest.mark.slow
 def test_lhotse_gets_a_supervision_for_each_segment(talks, tmp_path):
     cuts = list(lhotse.CutSet.from_shar(in_dir=talks.exported("lhotse", tmp_path) / "train"))
     lhotse.validate(cuts[1], read_data=True)
@@ -82,6 +85,7 @@ def test_lhotse_gets_a_supervision_for_each_segment(talks, tmp_path):
     assert len({each.speaker for cut in cuts for each in cut.supervisions}) == 6
 
 
+@pytest.mark.slow
 def test_timelines_keep_the_speakers_of_two_chunks_apart(talks, tmp_path):
     grid, vtt, srt = (min(talks.exported(name, tmp_path / name).glob("train/*")) for name in ("textgrid", "vtt", "srt"))
     tiers = textgrid.openTextgrid(grid, includeEmptyIntervals=False, reportingMode="error").tiers
@@ -91,6 +95,7 @@ def test_timelines_keep_the_speakers_of_two_chunks_apart(talks, tmp_path):
     assert [cue.raw_text for cue in webvtt.from_srt(srt)] == [": ".join(line) for line in lines]
 
 
+@pytest.mark.slow
 def test_a_speakers_name_counts_towards_a_line_of_captions(talks, tmp_path):
     whole, cut = (
         webvtt.from_srt(min(talks.exported("srt", tmp_path / name, *options).glob("train/*")))
@@ -100,6 +105,7 @@ def test_a_speakers_name_counts_towards_a_line_of_captions(talks, tmp_path):
     assert before == after
 
 
+@pytest.mark.slow
 def test_sound_events_need_labels(site, talks, tmp_path):
     assert "need labels" in talks.export("audioset", tmp_path, "--question", "turns").stderr
     rows = pandas.read_csv(Meetings(site, EVENTS, heard).exported("audioset", tmp_path) / "train.tsv", sep="\t")
@@ -107,6 +113,7 @@ def test_sound_events_need_labels(site, talks, tmp_path):
     assert all((tmp_path / f"audio/{name}.flac").exists() for name in rows.segment_id)
 
 
+@pytest.mark.slow
 def test_near_answers_raise_no_alarm(talks):
     found = verdicts(talks)
     assert (found["labels.agreement"], found["labels.transcripts"]) == ("pass", "skipped")
@@ -114,6 +121,7 @@ def test_near_answers_raise_no_alarm(talks):
     assert {name for name, verdict in found.items() if verdict in ("warn", "fail")} <= {"pairs.correlation"}
 
 
+@pytest.mark.slow
 def test_disagreement_and_a_copied_recording_are_found(site, tmp_path):
     def answer(_row, person):
         return {"turns": [{"start": 0, "end": 100 + 400 * person, "speaker": "A"}], "words": ["Hi"]}
@@ -126,6 +134,7 @@ def test_disagreement_and_a_copied_recording_are_found(site, tmp_path):
         assert done.returncode and "leakage.audio" in done.stderr
 
 
+@pytest.mark.slow
 def test_the_download_page_offers_speakers_and_words(site, talks, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{talks.path}/export")

@@ -75,6 +75,7 @@ def recorded(site, questions, cut: bool = False) -> EmptyForm:
     return form
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("questions, files, expected", [
     ([TURNS, WORDS], {
         "talk.vtt": captions(SAID), "talk.eaf": eaf(SAID), "talk.TextGrid": textgrid(Ann=SAID[:1], Bo=SAID[1:]),
@@ -96,6 +97,7 @@ def test_every_format_gives_the_same_answer(site, questions, files, expected):
     assert form.answers() == [expected] * len(files)
 
 
+@pytest.mark.slow
 def test_a_corpus_brings_its_recordings_without_cutting_them_at_its_rows(site):
     form = EmptyForm(site, [EVENTS], audio="audio")
     table = "filename,onset,offset,event_label\nb.wav,,,\n" + "".join(f"a.wav,{a},{b},{name}\n" for a, b, name in HEARD)
@@ -111,6 +113,7 @@ def test_times_move_into_the_chunks(site):
     assert "divided 1 segment" in report and "has no length" in report and "another person in each task" in report
 
 
+@pytest.mark.slow
 def test_timed_words_go_with_their_part_of_a_segment(site):
     form = recorded(site, [TURNS, WORDS], cut=True)
     words = [{"word": "Good", "start": 0.5, "end": 1}, {"word": "night", "start": 5, "end": 5.5}]
@@ -119,6 +122,7 @@ def test_timed_words_go_with_their_part_of_a_segment(site):
     assert [each["words"] for each in form.answers()] == [["Good"], ["night"]]
 
 
+@pytest.mark.slow
 def test_a_cut_gives_way_to_words_without_times(site):
     form = recorded(site, [TURNS, WORDS], cut=True)
     form.load(captions([(1, 5, "Ann", "A long speech")]), "talk.vtt", "annotations")
@@ -126,6 +130,7 @@ def test_a_cut_gives_way_to_words_without_times(site):
     assert spoken["words"] == ["A long speech"] and spoken["turns"][0]["end"] - spoken["turns"][0]["start"] == 4000
 
 
+@pytest.mark.slow
 def test_what_does_not_fit_is_no_answer(site):
     form = recorded(site, [EVENTS, WORDS], cut=True)
     for row, words in [
@@ -138,6 +143,7 @@ def test_what_does_not_fit_is_no_answer(site):
     assert form.load(rttm(HEARD), "talk.rttm", "gold")["gold"] == 2
 
 
+@pytest.mark.slow
 def test_the_page_keeps_a_meeting_whole_beside_its_turns(site, new_page, tmp_path):
     form = EmptyForm(site, [TURNS], audio="audio")
     (tmp_path / "talk.wav").write_bytes(sound(9))
@@ -181,6 +187,7 @@ def test_a_new_project_takes_turns_as_visible_drafts_of_one_task(site, new_page,
     expect(page.locator("main")).to_contain_text("Bo")
 
 
+@pytest.mark.slow
 def test_marking_speakers_makes_one_task_of_a_recording_by_default(site):
     for question, chunking, is_whole in (TURNS, {}, True), (TURNS, {"max": 30}, False), (EVENTS, {}, False):
         form = EmptyForm(site, [question, WORDS], {"chunking": chunking}, audio="audio")
@@ -188,6 +195,7 @@ def test_marking_speakers_makes_one_task_of_a_recording_by_default(site):
         assert (len(form.tasks()) == 1) == is_whole
 
 
+@pytest.mark.slow
 def test_named_speakers_keep_a_recording_whole_and_their_names_in_tiers(site, tmp_path):
     form = EmptyForm(site, [TURNS], {"chunking": {"max": 30}}, audio="audio")
     turns = [(1, 5, "Ann"), (20, 50, "Bo"), (60, 65, "Ann")]
@@ -197,6 +205,7 @@ def test_named_speakers_keep_a_recording_whole_and_their_names_in_tiers(site, tm
         assert '"Ann"' in min(folder.glob("train/*")).read_text()
 
 
+@pytest.mark.slow
 def test_a_stretch_that_is_not_scored_is_no_silence(site):
     stm = "talk 1 Ann 0.2 1 { yeah / { yes / yep } } { @ / uh } ok\ntalk 1 x 1.5 2.5 ignore_time_segment_in_scoring\n"
     form = recorded(site, [TURNS, WORDS], cut=True)
@@ -210,6 +219,7 @@ def test_a_stretch_that_is_not_scored_is_no_silence(site):
     assert whole.load(stm, "talk.stm", "predictions")["predictions"] == 1
 
 
+@pytest.mark.slow
 def test_dashes_part_speakers_and_a_sentence_keeps_its_own(site):
     cues = ["- Tea?\n- Yes,\nplease.", "ANN: It is", "very cold.", "-5 at noon.", "ANN: So", ">> no more"]
     srt = "".join(f"00:00:{n / 2:06.3f} --> 00:00:{n / 2 + 0.4:06.3f}\n{cue}\n\n" for n, cue in enumerate(cues))
@@ -221,6 +231,7 @@ def test_dashes_part_speakers_and_a_sentence_keeps_its_own(site):
         "So": "ANN", "no more": "unknown"}
 
 
+@pytest.mark.slow
 def test_label_studios_regions_keep_their_questions_and_relations(site):
     source = """<View><Audio name="a" value="$audio"/><Relations/>
       <Labels name="turns" toName="a"><Label value="Talk"/><Label value="Hum"/></Labels>
@@ -237,6 +248,7 @@ def test_label_studios_regions_keep_their_questions_and_relations(site):
         answer([(0.5, 1, "Hum", None), (2, 4, "Talk", "Hi")], "label", True) | {"relations": [{"from": 1, "to": 0}]}]
 
 
+@pytest.mark.slow
 def test_label_studios_hypotheses_come_beside_their_recording(site):
     question = {"name": "heard_answer", "kind": "classification", "options": "heard"}
     form = EmptyForm(site, [question], audio="audio", heard="text[]")
@@ -247,6 +259,7 @@ def test_label_studios_hypotheses_come_beside_their_recording(site):
     assert form.fields()[0]["heard"] == ["too", "two"] and form.answers() == [{"heard_answer": 1}]
 
 
+@pytest.mark.slow
 def test_segments_come_back_from_their_export(site, tmp_path):
     form, copy = recorded(site, [TURNS, WORDS]), EmptyForm(site, [TURNS, WORDS], audio="audio")
     form.load(captions(SAID), "talk.vtt", "annotations")

@@ -52,6 +52,7 @@ def proposals(page) -> list[str]:
     return page.locator(".span-dispute.current button").evaluate_all("(all) => all.map(({ ariaLabel }) => ariaLabel)")
 
 
+@pytest.mark.slow
 def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
     team = FormTeam(site, [NAMES, choice("known", each="names"), LINKS], [{"text": TEXT}])
     team.vote(*({"names": own, "known": ["yes", "yes", "no"], "links": [link(0, 2)]} for own in THREE_LABELS))
@@ -65,6 +66,7 @@ def test_the_disputed_name_is_added_to_the_agreed_ones(site, new_page):
     assert decide(page, team) == {"names": THREE_LABELS[1], "known": ["yes", "yes", "no"], "links": [link(0, 2)]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow(release=True))])
 def test_disputes_are_decided_and_undone_by_keys(site, new_page, is_form):
     lake, jordan, kite = span("Jordan Lake", "place"), span("Jordan", "person"), span("kite", "firm")
@@ -182,6 +184,7 @@ def test_joining_a_group_is_one_dispute(site, new_page):
     assert decide(page, team)["same"] == [pair, joined]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_form", [True, pytest.param(False, marks=pytest.mark.slow(release=True))])
 def test_deciding_for_no_name_outlasts_later(site, new_page, is_form):
     team = team_with(site, [[ADA, span("kite", "firm"), OSLO], [ADA]], is_form, "2/2")
@@ -227,6 +230,7 @@ def test_all_proposals_quote_their_words_if_the_edges_differ(site, new_page):
     expect(page.locator(".proposal-bar")).to_contain_text([f"“{words}” {label}" for words, label in answers])
 
 
+@pytest.mark.slow
 def test_other_edges_are_disputed_in_words_and_a_digit_takes_the_best(site, new_page):
     team = FormTeam(site, [NAMES | {"overlap": 1}], [{"text": TEXT}])
     edges = ["sent Jordan Lake", "Jordan Lake", "Jordan Lake a"]

@@ -32,6 +32,7 @@ def ranked(site):
     return Frozen(site, questions, ROWS, answer, FIELDS, people=2)
 
 
+@pytest.mark.slow
 def test_every_answer_has_a_typed_column_and_a_rule(ranked, tmp_path):
     row = ranked.load("parquet", tmp_path, "--columns", "all")[0]
     expected = {"order": ORDERS[0], "best": 0, "best_vote_counts": [2, 0, 0], "links": LINKS, "topic": "a"}
@@ -54,12 +55,14 @@ def test_each_preference_of_a_ranking_is_a_row(ranked, tmp_path):
     assert alarms(tmp_path) == {}
 
 
+@pytest.mark.slow
 def test_only_the_pairs_that_correct_a_model(site, tmp_path):
     team = Frozen(site, [ORDER], ROWS[:2], lambda *_: {"order": [0, 1, 2]}, FIELDS, predicted={"order": [0, 2, 1]})
     [row] = team.load("preference", tmp_path, "--corrected")
     assert [row["chosen"], row["rejected"]] == ROWS[0]["texts"][1:]
 
 
+@pytest.mark.slow
 def test_chat_takes_the_sole_winner_or_the_chosen_text(ranked, tmp_path):
     rows = ranked.load("chat", tmp_path / "order", "--question", "order")
     assert [[turn["content"] for turn in row["messages"]] for row in rows] == [
@@ -68,6 +71,7 @@ def test_chat_takes_the_sole_winner_or_the_chosen_text(ranked, tmp_path):
     assert reply["content"] == ROWS[1]["texts"][1] and all(text in asked["content"] for text in ROWS[1]["texts"])
 
 
+@pytest.mark.slow
 def test_one_question_keeps_its_options_or_is_refused(ranked, tmp_path):
     assert "no classes" in ranked.export("sklearn", tmp_path, "--question", "best").stderr
     assert "whole form" in ranked.export("jsonl", tmp_path, "--question", "links").stderr
@@ -75,6 +79,7 @@ def test_one_question_keeps_its_options_or_is_refused(ranked, tmp_path):
     assert row["texts"][row["label"]] == ROWS[1]["texts"][1]
 
 
+@pytest.mark.slow
 def test_positions_are_no_classes_in_the_report(ranked):
     checks = {check["id"]: check for check in measure(*ranked.where)["checks"]}
     assert set(checks["stats.labels"]["values"]["questions"]) == {"names", "links", "topic"}
@@ -82,6 +87,7 @@ def test_positions_are_no_classes_in_the_report(ranked):
     assert [agreement[name]["verdict"] for name in ("order", "best", "links")] == ["pass"] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("question", "value", "texts", "leaks"), [
     (ORDER, [0, 1, 2], ROWS[7]["texts"], True), (BEST, 0, ROWS[7]["texts"], False),
     (BEST, 0, ROWS[0]["texts"][::-1], True),
@@ -93,6 +99,7 @@ def test_a_prompt_leaks_with_other_replies_but_not_with_other_choices(site, tmp_
     assert ("gate stopped" in done.stderr, bool(done.returncode)) == (leaks, leaks), done.stderr
 
 
+@pytest.mark.slow
 def test_spans_without_their_relations_say_so(ranked, tmp_path):
     assert "the relations are left out" in ranked.export("conll", tmp_path / "spans").stderr
     assert "the relations are left out" not in ranked.export("jsonl", tmp_path / "whole").stderr

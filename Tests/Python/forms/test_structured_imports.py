@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from support.form_imports import EmptyForm, lines
 from support.review import refused
 
@@ -44,6 +46,7 @@ def test_cells_may_be_spelled_as_people_do_and_come_back_from_exports(site, tmp_
         assert copy.answers() == form.answers()[:1] and "order_ranks" not in str(copy.tasks())
 
 
+@pytest.mark.slow
 def test_argillas_rankings(site):
     form = converted(site, json.dumps({
         "fields": [{"name": name} for name in TEXTS],
@@ -56,6 +59,7 @@ def test_argillas_rankings(site):
     assert [each["order"] for each in form.answers()] == [[[2], [0, 1]], [[2], [0, 1]], [[2], [1], [0]]]
 
 
+@pytest.mark.slow
 def test_label_studios_rankers_relations_trees_and_dynamic_choices(site):
     form = converted(site, XML)
     data = {

@@ -36,6 +36,7 @@ def point(row, height: float) -> dict:
     return {"x": box["x"] + 20, "y": box["y"] + height * box["height"]}
 
 
+@pytest.mark.slow
 def test_replies_are_ranked_as_they_are_shown(site, new_page):
     team = FormTeam(site, [
         {"name": "order", "kind": "ranking", "options": "replies"},
@@ -111,6 +112,7 @@ def test_pictures_and_recordings_are_ranked_by_touch_and_played(site, new_page):
     assert answers(team) == [{"looks": [[b], sorted([a, c])], "sounds": [[first], [second]], "louder": "ab"[second]}]
 
 
+@pytest.mark.slow
 def test_relations_and_groups_follow_their_spans(site, new_page):
     team = FormTeam(site, [
         {"name": "names", "kind": "span", "labels": ["person", "place"]},
@@ -168,6 +170,7 @@ def test_relations_follow_segments_that_are_joined_and_nudged(site, new_page):
     assert answers(team)[0]["replies"] == [link(0, 1)]
 
 
+@pytest.mark.slow
 def test_a_large_tree_and_the_turns_of_a_chat_take_keys(site, new_page):
     labels = [f"Field {a}/Topic {b}/Case {a}{b}{c}" for a in "abcdefghi" for b in "klmnopqrst" for c in range(10)]
     tree = {"labels": labels, "match": "path"}

@@ -23,6 +23,7 @@ def test_dates_are_read_in_the_order_that_their_column_shows(site, tmp_path, tim
     assert found == ["2025-03-04T10:30"] * (len(times) - 1) + ["2025-03-14T10:30"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("time", "problem"), [("03/04/2025", "the day or the month"), ("10:30", "is not a time")])
 def test_a_date_is_not_guessed(site, tmp_path, time, problem):
     project = Project(site, "classification", labels=["good", "bad"])

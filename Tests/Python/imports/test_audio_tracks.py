@@ -37,6 +37,7 @@ def test_the_track_of_an_upload_stays_when_it_is_cut_again_and_copied(site, vide
     assert ends(site, project.root) == ends(site, f"/api/v1/projects/{copy['id']}") == [2.5]
 
 
+@pytest.mark.slow
 def test_the_command_chooses_a_track_once(site, video):
     project = Project(site)
     assert "no audio stream 2" in project.refusal(video, "--stream=2")
@@ -45,6 +46,7 @@ def test_the_command_chooses_a_track_once(site, video):
     assert project.load(video)["items_present"] == 1 and ends(site, project.root) == [3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("query", "end"), [("", 1), ("&stream=1", 3)])
 def test_the_track_applies_to_an_archive(site, video, query, end):
     project = Project(site)

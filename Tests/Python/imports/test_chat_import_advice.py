@@ -48,6 +48,7 @@ def test_rows_that_differ_only_in_tools_are_reported_and_a_field_keeps_them(site
     assert [json.loads(fields["tools"])[0]["name"] for fields in form.fields()] == ["get_weather", "book_flight"]
 
 
+@pytest.mark.slow
 def test_other_tools_are_found_in_a_later_batch(site, tmp_path):
     between = [{"messages": [turn("user", f"Question {n}")]} for n in range(6000)]
     rows = [with_tool("a"), *between, with_tool("a"), with_tool("b")]
@@ -55,6 +56,7 @@ def test_other_tools_are_found_in_a_later_batch(site, tmp_path):
     assert "(rows: 1, the first is row 6003)" in printed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("labels, is_reported", [(["pass", "fail"], False), (["sports", "travel"], True)])
 def test_topics_count_as_answers_only_if_they_are_labels(site, tmp_path, labels, is_reported):
     form = EmptyForm(site, [choice("kind", labels=labels)], messages="chat")
@@ -62,6 +64,7 @@ def test_topics_count_as_answers_only_if_they_are_labels(site, tmp_path, labels,
     assert ('"topic" left out' in printed) == is_reported
 
 
+@pytest.mark.slow
 def test_predictions_for_rows_without_ids_need_the_project(site, tmp_path):
     form, path = EmptyForm(site, messages="chat"), tmp_path / "chats.jsonl"
     imported(form, path, [with_tool("book_flight")])

@@ -24,6 +24,7 @@ def imported(site, folder, files, *options) -> list[tuple]:
     return [((task["consensus"] or {}).get("label"), task["chunk"].get("speaker")) for task in tasks]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "line", "texts", "speakers"), [
     ("metadata.csv", "a{n}|{who}|{text}", CHINESE, ["张三", "李四", "王五"]),
     ("metadata.csv", "a{n}|{who}|{text}", ["yes", "no", "stop"], ["ann", "ann", "bo"]),
@@ -40,12 +41,14 @@ def test_each_clip_gets_its_text_and_speaker(site, tmp_path, name, line, texts, 
     assert imported(site, tmp_path, files) == list(zip(texts, speakers, strict=True))
 
 
+@pytest.mark.slow
 def test_columns_that_look_alike_are_asked_about(site, tmp_path):
     files = CLIPS | {"metadata.csv": "a0|rose|iris\na1|lily|fern\na2|ivy|sage\n"}
     assert 'column_2 ("rose"), column_3 ("iris")' in Project(site).refusal(write_folder(tmp_path, files))
     assert imported(site, tmp_path, files, "--text=column_3")[0] == ("iris", "rose")
 
 
+@pytest.mark.slow
 def test_other_files_that_name_the_clips_are_no_transcripts(site, tmp_path):
     files = CLIPS | {
         "lengths.tsv": listing("a{n}\t{length}", ENGLISH, NOBODY), "voices.tsv": "a0\tann\na1\tann\na2\tbo\n",
@@ -54,6 +57,7 @@ def test_other_files_that_name_the_clips_are_no_transcripts(site, tmp_path):
     assert imported(site, tmp_path, files) == [(None, None)] * 3
 
 
+@pytest.mark.slow
 def test_texts_in_a_parallel_folder(site, tmp_path):
     files = {
         "wav48/p1/001_mic1.wav": clip(0.5), "wav48/p2/001.wav": clip(0.6), "wav48/p3/001.wav": clip(0.7),

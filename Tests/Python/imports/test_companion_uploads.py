@@ -36,6 +36,7 @@ def settled_sources(site, project) -> dict[str, dict]:
     return wait_for(sources, "the jobs of the uploads")
 
 
+@pytest.mark.slow
 def test_a_transcript_waits_for_its_recording_across_a_restart(tmp_path):
     with running_site(tmp_path / "data") as site:
         project = talk_project(site, recording=None)
@@ -53,6 +54,7 @@ def test_a_transcript_waits_for_its_recording_across_a_restart(tmp_path):
         assert drafts(site, project) == [None, *WORDS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", [(0, 1, 2), (2, 1, 0), (1, 0, 2)], ids=str)
 def test_turns_words_and_recording_may_be_dropped_in_any_order(site, order):
     project = talk_project(site, recording=None)
@@ -64,6 +66,7 @@ def test_turns_words_and_recording_may_be_dropped_in_any_order(site, order):
     assert drafts(site, project) == SENTENCES
 
 
+@pytest.mark.slow
 def test_a_resumable_upload_keeps_its_options(site):
     project, content = talk_project(site), talk.srt().encode()
     fields = {"filename": "talk.srt", "as": "annotations", "author": "the typist", "cut": "segments"}
@@ -80,6 +83,7 @@ def test_a_resumable_upload_keeps_its_options(site):
     assert labels(site, project) == SENTENCES
 
 
+@pytest.mark.slow
 def test_a_damaged_transcript_is_linked_at_once_and_fails_with_its_line(site):
     project = talk_project(site)
     assert send(site, project, "talk.ctm", "talk 1 soon 1 a\n")["companion"]["recordings"][0]["name"] == "talk.wav"
@@ -89,6 +93,7 @@ def test_a_damaged_transcript_is_linked_at_once_and_fails_with_its_line(site):
         send(site, project, "other.wav", bursts(1), **{"as": "gold"})
 
 
+@pytest.mark.slow
 def test_a_text_waits_for_timed_words(site):
     project = talk_project(site)
     send(site, project, "talk.txt", " ".join(WORDS))
@@ -118,6 +123,7 @@ def test_a_transcript_is_copied_and_erased_with_its_recording(site, subject):
     wait_for(lambda: not files_below(site.data / "blobs", f"*{digest[-40:]}*"), "the transcript's file to go")
 
 
+@pytest.mark.slow
 def test_an_archive_is_imported_and_accounts_for_a_transcript_without_recording(site):
     project, content = talk_project(site, ONE_TASK, recording=None), io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive:

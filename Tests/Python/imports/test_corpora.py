@@ -22,6 +22,7 @@ def test_each_clip_becomes_one_task_with_its_transcript_and_split(site, tmp_path
     assert project.examples() == EXAMPLES
 
 
+@pytest.mark.slow
 def test_an_archive_of_a_corpus_that_is_there_adds_nothing(site, tmp_path):
     project = Project(site)
     project.load(write_folder(tmp_path / "corpus", LAYOUTS["kaldi"]))
@@ -31,6 +32,7 @@ def test_an_archive_of_a_corpus_that_is_there_adds_nothing(site, tmp_path):
     assert project.drafts() == {0.5: QUOTED, 0.6: "no", 0.7: ACCENTED}
 
 
+@pytest.mark.slow
 def test_speakers_languages_and_channels_reach_an_export(site, tmp_path):
     files = {
         "call.wav": clip(2, channels=2), "wav.scp": "B sph2pipe -f wav -p -c 2 /ldc/call.sph |\n",
@@ -79,6 +81,7 @@ def test_a_missing_clip_is_not_replaced_by_another_of_its_name(site, tmp_path, l
     assert "its recording is missing" in result["left_out"][-1]
 
 
+@pytest.mark.slow
 def test_a_manifest_finds_clips_beside_it_or_uploaded_before(site, tmp_path):
     folder = write_folder(tmp_path, LAYOUTS["common-voice"])
     beside = Project(site)
@@ -103,6 +106,7 @@ def test_an_uploaded_manifest_cannot_name_the_files_of_the_server(site, tmp_path
     assert project.tasks() == []
 
 
+@pytest.mark.slow
 def test_a_recognisers_transcripts_are_the_drafts_on_request(site, tmp_path):
     manifest = json_lines({"audio_filepath": "a.wav", "text": "written", "pred_text": "heard"})
     folder = write_folder(tmp_path, {"a.wav": A, "manifest.json": manifest})
@@ -112,6 +116,7 @@ def test_a_recognisers_transcripts_are_the_drafts_on_request(site, tmp_path):
         assert project.drafts() == {0.5: draft}
 
 
+@pytest.mark.slow
 def test_columns_with_other_names_can_be_chosen(site, tmp_path):
     folder = write_folder(tmp_path, {"a.wav": A, "list.csv": "file,said\na.wav,hello\n"})
     project = Project(site)
@@ -121,6 +126,7 @@ def test_columns_with_other_names_can_be_chosen(site, tmp_path):
     assert project.drafts() == {0.5: "hello"}
 
 
+@pytest.mark.slow
 def test_labels_come_from_a_column_or_from_folders(site, tmp_path):
     table = {"audio/1.wav": A, "audio/2.wav": B, "meta/all.csv": "filename,target,category\n1.wav,0,dog\n2.wav,5,cat\n"}
     cases = [
@@ -138,6 +144,7 @@ def test_labels_come_from_a_column_or_from_folders(site, tmp_path):
     assert "train/unsup/1.txt" in result["left_out"][0]
 
 
+@pytest.mark.slow
 def test_many_texts_in_class_folders_arrive(site):
     files = {f"{('dog', 'cat')[number % 2]}/{number}.txt": f"Text {number}" for number in range(250)}
     project = Project(site, "classification", labels=["dog", "cat"])
@@ -151,6 +158,7 @@ def test_a_wrong_label_stops_the_import_before_any_clip_is_added(site, tmp_path)
     assert 'metadata.csv: row 2, label: "cow" is not a label' in refusal
 
 
+@pytest.mark.slow
 def test_a_preview_names_the_corpus_and_its_question(site):
     def preview(files):
         content = tarred(files)
@@ -172,6 +180,7 @@ def transcribed(site, tmp_path_factory):
 SLOW_FORMATS = ["arrow", "csv", "jsonl", "nemo", "common-voice", "kaldi", "ljspeech"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "format",
     ["parquet", "mds", "webdataset", "nemo-tarred", "lhotse-shar"]
@@ -202,10 +211,12 @@ def test_awkward_answers_come_back(site, speech_projects, tmp_path, kind, format
     assert sorted(found, key=str) == sorted(expected, key=str)
 
 
+@pytest.mark.slow
 def test_an_export_without_recordings_is_refused(site, transcribed, tmp_path):
     assert "holds no recordings" in Project(site).refusal(transcribed.export("srt", tmp_path / "out"))
 
 
+@pytest.mark.slow
 def test_damaged_manifests_are_read_or_refused(site, tmp_path):
     project = Project(site)
     insertions = [b"-1", b"1e999", b"NaN", b"9" * 30, b"\0", b"\n", b'"', b"|", b"\t", b"../", b"[" * 50, b"\xcc\x81"]

@@ -53,6 +53,7 @@ def test_every_layout_of_the_program_is_tried():
     assert sorted(LAYOUTS) == sorted(file_formats()["corpora"])
 
 
+@pytest.mark.slow
 def test_measure(layout, corpus):
     report = measure(corpus, "--checks", "stats.columns,leakage.group,stats.audio")
     roles = report["settings"]["columns"]
@@ -69,11 +70,13 @@ def test_measure(layout, corpus):
     assert "1 of 2 test rows" in by_id(report)["leakage.group"]["summary"]
 
 
+@pytest.mark.slow
 def test_mapreduce(corpus, tmp_path):
     job = Job(tmp_path).start(corpus, *TABLE_CHECKS, "--buckets", 1).finish()
     assert_same_report(job.report(), measure(corpus, *TABLE_CHECKS))
 
 
+@pytest.mark.slow
 def test_import(layout, corpus, site, tmp_path):
     sounds = {"name": "sounds", "kind": "segments", "labels": LABELS}
     project = Project(site, **{
@@ -94,6 +97,7 @@ def test_import(layout, corpus, site, tmp_path):
     assert {row["text"]: row["group"] for row in rows} == {clip.text: clip.speaker for clip in CLIPS}
 
 
+@pytest.mark.slow
 def test_a_recording_with_a_timed_transcript_is_no_clip(site, tmp_path):
     beside = {
         "clip.json": '{"start": 3.5, "end": 4, "tags": ["quiet"]}',

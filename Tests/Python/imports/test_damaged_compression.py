@@ -74,6 +74,7 @@ def test_no_flipped_bit_goes_unnoticed(tmp_path):
         assert rows_in(tmp_path / "rows.csv.gz", damaged) is None, position
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("suffix", "compress"), [("gz", gzip.compress), ("bz2", bz2.compress), ("xz", lzma.compress)])
 def test_every_member_is_read_or_the_file_is_refused(tmp_path, suffix, compress):
     path, first, second = tmp_path / f"rows.csv.{suffix}", compress(CSV[:5000]), compress(CSV[5000:])
@@ -96,6 +97,7 @@ def test_an_import_adds_nothing_from_a_damaged_file(site, tmp_path, name, conten
     assert quorum(*command).returncode == 0
 
 
+@pytest.mark.slow
 def test_a_zstandard_file_may_start_with_a_skippable_frame(tmp_path):
     """pzstd writes one before each frame, with that frame's length."""
     frame = pyarrow.compress(CSV, "zstd", asbytes=True)

@@ -105,6 +105,7 @@ def test_an_export_without_its_recordings_asks_for_them(start):
     expect(start.get_by_role("alert")).to_contain_text("clips.json is about recordings")
 
 
+@pytest.mark.slow
 def test_a_transcript_dropped_with_its_recording_is_suggested(site, start):
     whisper = {"text": " Four, seven.", "segments": [{"id": 0, "start": 0, "end": 2, "text": " Four, seven."}]}
     drop(start, file("count.json", json.dumps(whisper)), file("count.wav", recording(["digits/4", "digits/7"], 3)))

@@ -56,6 +56,7 @@ def test_measure_finds_the_same_under_every_extension(tmp_path):
     assert all(("duplicates.exact", "fail") in [found[:2] for found in result] for result in results.values())
 
 
+@pytest.mark.slow
 def test_clean_writes_the_same_under_every_extension(tmp_path):
     def clean(file):
         out = file.parent / "out"
@@ -69,6 +70,7 @@ def test_clean_writes_the_same_under_every_extension(tmp_path):
     assert results["parquet"][1] == []
 
 
+@pytest.mark.slow
 def test_evaluate_knows_the_class_names_under_every_extension(tmp_path):
     def evaluate(file):
         predictions = file.with_stem("model")
@@ -80,6 +82,7 @@ def test_evaluate_knows_the_class_names_under_every_extension(tmp_path):
     assert set(results_by_extension(tmp_path, ROWS, evaluate).values()) == {"model: accuracy 100.0 %."}
 
 
+@pytest.mark.slow
 def test_import_and_export_keep_numbers_under_every_extension(site, tmp_path):
     project = site.create_project("Extensions", kind="classification", labels=CLASSES, policy="1/1")
     files = [(each["name"], extension) for each in file_formats()["tables"] for extension in spellings(each)]
@@ -93,6 +96,7 @@ def test_import_and_export_keep_numbers_under_every_extension(site, tmp_path):
         assert (row[f"n{number}"], row[f"x{number}"]) == (7, 0.5), extension
 
 
+@pytest.mark.slow
 def test_every_compression_suffix_is_ignored_in_the_names_of_parallel_files(tmp_path):
     def zstandard(data):
         return pyarrow.compress(data, "zstd", asbytes=True)
@@ -111,6 +115,7 @@ def test_every_compression_suffix_is_ignored_in_the_names_of_parallel_files(tmp_
     assert ("duplicates.exact", "fail") in [found[:2] for found in results[0]]
 
 
+@pytest.mark.slow
 def test_every_extension_of_a_recording_is_one_in_a_webdataset(tmp_path):
     for extension in file_formats()["groups"]["recordings"]:
         # Only recordings are refused in a compressed shard, and that needs no decoding.
@@ -121,6 +126,7 @@ def test_every_extension_of_a_recording_is_one_in_a_webdataset(tmp_path):
         assert "recordings cannot be read" in quorum("measure", tmp_path / "train.tar", expect=(2,)).stderr, extension
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["labels.pq", "labels.XLSM"])
 def test_consensus_does_not_write_csv_under_the_name_of_another_format(tmp_path, name):
     (tmp_path / "votes.csv").write_text("task,worker,label\n1,ann,a\n1,bob,a\n")

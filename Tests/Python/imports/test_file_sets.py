@@ -36,6 +36,7 @@ def test_recordings_come_before_their_transcripts_and_every_file_is_accounted_fo
     assert not list((site.data / "tmp").glob("unpacked-*"))
 
 
+@pytest.mark.slow
 def test_tables_and_documents_arrive_together(site):
     files = {"a.csv": "text\nFirst\n", "b/b.jsonl": json_lines({"text": "Second"}), "c.md": "The third one."}
     project = Project(site, "classification", labels=["yes", "no"])
@@ -43,6 +44,7 @@ def test_tables_and_documents_arrive_together(site):
     assert [text for text, _, _ in project.examples()] == ["First", "Second", "The third one."]
 
 
+@pytest.mark.slow
 def test_names_in_a_zip_from_windows_are_decoded(site):
     archive = zipped({"cafX.wav": clip(0.5), "metadata.csv": "file_name,text\ncafé.wav,hello\n"})
     result = Project(site).post("imports?filename=a.zip", archive.replace(b"cafX", "café".encode("cp437")))
@@ -55,6 +57,7 @@ def test_an_invalid_table_keeps_the_others_out_too(site, tmp_path):
     assert "b.csv: row 1" in Project(site, "classification", labels=["yes", "no"]).refusal(folder, "--model", "m")
 
 
+@pytest.mark.slow
 def test_an_uploaded_archive_is_imported(site):
     project = Project(site)
     project.post("sources?filename=corpus.zip", zipped(CORPUS))
@@ -112,6 +115,7 @@ def test_an_unsafe_or_damaged_archive_is_refused(site, tmp_path, name, make, rea
     assert reason in Project(site).refusal(tmp_path / name)
 
 
+@pytest.mark.slow
 def test_damaged_archives_are_read_or_refused(site, tmp_path):
     project = Project(site)
     archives = [("a.zip", zipped(CORPUS)), ("a.tar", tarred(CORPUS)), ("a.tar.bz2", tarred(CORPUS, "bz2"))]
@@ -156,6 +160,7 @@ def test_the_api_reads_no_s3_by_default_and_never_the_servers_own_media(site, tm
         assert ("overlaps with the media" in done.stderr, done.returncode != 0) == (overlaps, overlaps)
 
 
+@pytest.mark.slow
 def test_a_damaged_character_in_a_list_of_texts_is_named(site, tmp_path):
     project = site.create_project("Damaged line", kind="classification", labels=["good", "bad"])
     (tmp_path / "texts.txt").write_bytes("Schöne Grüße aus Köln\n".encode() * 30 + b"Gr\xc3 Tee\n")

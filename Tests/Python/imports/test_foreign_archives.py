@@ -17,6 +17,7 @@ def service(tmp_path_factory):
         yield running
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("encoding", "names"), [
     ("cp932", ["会議の録音", "インタビュー"]), ("cp932", ["録音"]), ("gbk", ["会议的记录", "中国人"]),
     ("cp949", ["회의 기록", "인사하기"]), ("cp866", ["запись", "Встреча"]), ("cp437", ["Größe", "café crème"]),
@@ -33,6 +34,7 @@ def test_names_in_the_code_page_of_windows(service, encoding, names):
     assert {source["filename"] for source in service.call("GET", f"{root}/sources")["sources"]} == set(raw.values())
 
 
+@pytest.mark.slow
 def test_a_recording_in_a_second_field_is_not_reported_as_left_out(service):
     fields = [{"name": name, "type": "audio"} for name in ("audio", "reference")]
     form = {"fields": fields, "questions": [{"name": "likeness", "kind": "rating"}]}
@@ -50,6 +52,7 @@ def zip_with(flags: int, method: int) -> bytes:
     return bytes(archive)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "advice"), [
     ("rows.zip", zip_with(flags=1, method=0), "password"),
     ("rows.zip", zip_with(flags=0, method=9), "Deflate64"),

@@ -50,18 +50,21 @@ def test_a_preview_shows_the_columns_and_their_inferred_roles(site, root, extens
     assert site.lead.call("GET", f"{root}/sources")["sources"] == []
 
 
+@pytest.mark.slow
 def test_overlong_column_names_are_refused(site, root):
     header = ",".join(f"{number}{'x' * 75_000}" for number in range(15))
     with pytest.raises(AssertionError, match=r"422.*column names are too long"):
         preview(site, root, "wide.csv", f"text,{header}\nFine{',1' * 15}\n".encode())
 
 
+@pytest.mark.slow
 def test_a_preview_reads_a_workbook(site, root):
     workbook = REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx"
     shown = preview(site, root, "people.xlsx", workbook.read_bytes())
     assert [len(row) for row in shown["rows"]] == [len(shown["columns"])] * 3 and all(shown["columns"])
 
 
+@pytest.mark.slow
 def test_a_previewed_file_survives_an_error_and_is_imported_with_chosen_columns(site, root):
     rows = [{"id": 1, "words": text, "guess": "good", "p": 0.75, "meta": {"by": "m1"}} for text in ("x" * 500, "B")]
     shown = preview(site, root, "a.jsonl", "\n".join(map(json.dumps, rows)).encode())
@@ -78,6 +81,7 @@ def test_a_previewed_file_survives_an_error_and_is_imported_with_chosen_columns(
         import_previewed(site, root, shown, "a.jsonl", ignore="id", **columns)
 
 
+@pytest.mark.slow
 def test_a_previewed_file_belongs_to_its_project_and_goes_when_replaced_or_discarded(site, root):
     other = f"/api/v1/projects/{site.create_project('Other', kind='classification', labels=['a', 'b'])['id']}"
     before = set(os.listdir(site.data / "tmp"))
@@ -91,6 +95,7 @@ def test_a_previewed_file_belongs_to_its_project_and_goes_when_replaced_or_disca
     assert set(os.listdir(site.data / "tmp")) == before
 
 
+@pytest.mark.slow
 def test_a_preview_recognises_other_tools(site, root):
     answer = {"from_name": "mood", "type": "choices", "value": {"choices": ["good"]}}
     export = [{"id": 1, "data": {"review": "Fine", "stars": 5}, "annotations": [{"result": [answer]}]}]
@@ -101,6 +106,7 @@ def test_a_preview_recognises_other_tools(site, root):
     assert preview(site, root, "db.jsonl", json.dumps(record).encode())["format"] == "prodigy"
 
 
+@pytest.mark.slow
 def test_files_are_found_by_name_page_by_page(site_on_each_database):
     site = site_on_each_database
     root = f"/api/v1/projects/{site.create_project('Files', kind='classification', labels=['a', 'b'])['id']}"

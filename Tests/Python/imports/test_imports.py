@@ -162,6 +162,7 @@ def test_a_transcript_without_times_makes_a_short_recording_one_task(site):
     assert [[answer["answer"] for answer in task["annotations"]] for task in tasks_of(site, project)] == [["all of it"]]
 
 
+@pytest.mark.slow
 def test_other_columns_stay_with_their_item(site, new_page, tmp_path):
     project = site.create_project("Letters", kind="classification", labels=["good", "bad", "odd"])
     rows = "id,text,year,place,label,annotator\n"
@@ -201,6 +202,7 @@ def test_the_page_takes_the_output_of_predict_for_predictions(site, reviews, new
     expect(page.locator("#import-outcome")).to_contain_text("1 suggestion")
 
 
+@pytest.mark.slow
 def test_a_lead_chooses_the_columns_of_a_table_on_the_page(site, reviews, new_page, tmp_path):
     table = tmp_path / "items.csv"
     table.write_text("id,text,body,shop\n1,Title,<b>First</b>,north\n1,Title,Second,south\n")

@@ -62,18 +62,21 @@ def test_every_option_of_import_reaches_the_api_and_the_client(api):
     assert parameters <= known
 
 
+@pytest.mark.slow
 def test_every_option_of_export_reaches_the_api(api):
     fields = set(api["components"]["schemas"]["ExportVersionRequest"]["properties"])
     renamed = {"accept": "reason", "style": "styles", "language": "languages", "group": "groups"}
     assert {renamed.get(name, name) for name in options_of("export")} - fields - OF_THE_SERVER == set()
 
 
+@pytest.mark.slow
 def test_the_api_chooses_a_sheet(site, project):
     workbook = (REPOSITORY / "Tests/Swift/measures/TableIOTests/Fixtures/people.xlsx").read_bytes()
     send(site, project, "people.xlsx", workbook, sheet="Old", text_column="name")
     assert set(texts(site, project)) == {"nobody"}
 
 
+@pytest.mark.slow
 def test_the_api_reads_a_compressed_table_as_it_is_told(site, project):
     content = gzip.compress("id|text\n1|Ça va, merci\n".encode("latin-1"))
     options = {"separator": "pipe", "encoding": "latin-1"}
@@ -83,6 +86,7 @@ def test_the_api_reads_a_compressed_table_as_it_is_told(site, project):
     assert texts(site, project) == ["Ça va, merci"]
 
 
+@pytest.mark.slow
 def test_the_api_maps_annotators_to_accounts(site, project):
     table = b"text,annotator,label\nPurr,worker-1,cat\n"
     send(site, project, "items.csv", b"text\nPurr\n")
@@ -90,6 +94,7 @@ def test_the_api_maps_annotators_to_accounts(site, project):
     assert [each["annotator"] for each in tasks_of(site, project)[0]["annotations"]] == ["lead"]
 
 
+@pytest.mark.slow
 def test_a_value_cannot_become_another_option(site, project):
     with refusal(422, "--keep-table"):
         send(site, project, "rows.csv", b"text\nPurr\n", text_column="--keep-table")

@@ -57,6 +57,7 @@ def studio_task(number, data, *results, **more) -> dict:
     return {"id": number, "data": data, "annotations": annotations} | more
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", EXPORTS)
 def test_import_consensus_and_measure_read_the_same_votes(new, name):
     tool, content, reason = EXPORTS[name]
@@ -75,6 +76,7 @@ def test_import_consensus_and_measure_read_the_same_votes(new, name):
     assert [worker["answers"] for worker in workers] == [4, 4, 4]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["studio.csv", "hub.jsonl", "forms.csv"])
 def test_a_preview_has_what_it_takes_to_propose_a_project(site, name):
     tool, content, _ = EXPORTS[name]
@@ -84,6 +86,7 @@ def test_a_preview_has_what_it_takes_to_propose_a_project(site, name):
     assert (shown["questions"][0]["name"], shown["media"], shown["complete"]) == ("mood", "text", True)
 
 
+@pytest.mark.slow
 def test_a_preview_of_plain_votes_looks_far_into_the_file(site):
     rows = [{"id": item, "text": f"Text {item}", "annotator": name, "label": 5 if item == 1999 else 1 + item % 3}
             for name in PEOPLE for item in range(2000)]
@@ -102,6 +105,7 @@ def test_the_api_accounts_for_an_import(new):
     assert project.tasks()[0]["annotations"][0]["submitted_at"].startswith("2025-03-01T18:00")
 
 
+@pytest.mark.slow
 def test_one_of_several_questions_is_chosen_by_the_labels_or_by_the_user(new):
     batch = mechanical_turk(lambda label, _: {"Answer.mood": label, "Answer.size": "big", "Answer.taste": "good"})
     project = new()
@@ -112,6 +116,7 @@ def test_one_of_several_questions_is_chosen_by_the_labels_or_by_the_user(new):
     assert new(labels=["big", "small"]).load("b.csv", batch)["settled"] == 4
 
 
+@pytest.mark.slow
 def test_a_flat_export_of_one_annotator_finds_its_control_by_the_labels(new):
     rows = [{"annotation_id": item, "annotator": 1, "id": item, "lead_time": 1, "shop": "north", "mood": label,
              "text": text} for item, (text, label) in enumerate(MAJORITY.items(), 1)]
@@ -122,6 +127,7 @@ def test_a_flat_export_of_one_annotator_finds_its_control_by_the_labels(new):
     assert project.tasks()[0]["chunk"]["metadata"] == {"shop": "north"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("settings", "cell", "label"), [
     ({"kind": "multilabel"}, {"choices": ["good", "bad"]}, '["bad","good"]'),
     ({"kind": "rating", "labels": []}, [{"rating": 4}], "4"),
@@ -135,6 +141,7 @@ def test_flat_exports_hold_every_kind_of_answer(new, settings, cell, label):
     assert project.labels() == {"Fine tea": label}
 
 
+@pytest.mark.slow
 def test_label_studio_changes_the_white_space_in_the_text_of_spans(new):
     text = "Mira\nHolt of Old   Bergen"
     spans = [region("e", "labels", start=0, end=9, text="Mira\\nHolt", labels=["PER"]),
@@ -145,6 +152,7 @@ def test_label_studio_changes_the_white_space_in_the_text_of_spans(new):
     assert project.spans() == {text: [("Mira\nHolt", "PER"), ("Old   Bergen", "home town")]}
 
 
+@pytest.mark.slow
 def test_the_address_of_a_file_is_no_text(new):
     addresses = ["/data/upload/4/00c9a425-note.txt", "s3://notes/1.txt", "https://example.com/cat.jpg"]
     export = json.dumps([studio_task(number, {"text": address}) for number, address in enumerate(addresses)])
@@ -163,6 +171,7 @@ def test_exports_with_the_same_ids_are_not_confused(new):
     assert project.labels() == MAJORITY | {"Another text.": "good"}
 
 
+@pytest.mark.slow
 def test_answers_and_drafts_reach_recordings(new):
     clip = recording(["digits/4"], 3)
     project = new(policy="1/1")
@@ -187,6 +196,7 @@ def decision(text, answer, **more) -> dict:
     return {"text": text, "_input_hash": len(text), "answer": answer, "_annotator_id": "ann-x"} | more
 
 
+@pytest.mark.slow
 def test_binary_decisions_on_labels_are_joined(new):
     decided = [("A", "good", "accept"), ("Bb", "good", "reject"), ("Ccc", "good", "accept"), ("A", "bad", "accept"),
                ("Bb", "bad", "reject")]
@@ -202,6 +212,7 @@ def test_binary_decisions_on_labels_are_joined(new):
     assert project.labels() == {"A": "good", "Bb": "bad", "Ccc": "good"}
 
 
+@pytest.mark.slow
 def test_binary_decisions_on_spans_are_joined(new):
     decided = [(0, 9, "accept"), (14, 18, "reject"), (10, 13, "accept")]
     project = new(**ENTITIES)
@@ -221,6 +232,7 @@ def test_gold_and_suggestions_keep_their_roles(new):
     assert project.load("hub.parquet", parquet(suggested, features))["predictions"] == 1
 
 
+@pytest.mark.slow
 def test_doccano_has_a_file_for_each_annotator(new):
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as archive:
@@ -237,6 +249,7 @@ def test_doccano_has_a_file_for_each_annotator(new):
     assert (shown["tool"], shown["votes"]) == ("doccano", 3)
 
 
+@pytest.mark.slow
 def test_spacy_categories_are_answers_or_drafts(new):
     export = lines({"text": text, "cats": {name: float(name == label) for name in ("good", "bad")}}
                    for text, label in MAJORITY.items())
@@ -246,6 +259,7 @@ def test_spacy_categories_are_answers_or_drafts(new):
     assert project.labels() == MAJORITY
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("scheme", "name", "encode"), [
     ("iob2", "train.conll", str.encode), ("iob1", "eng.testa", lambda text: text.replace("\n", "\r\n").encode()),
     ("bioes", "train.txt", lambda text: text.encode("utf-16")),
@@ -257,6 +271,7 @@ def test_conll_is_recognised_in_any_scheme_and_encoding(new, scheme, name, encod
     assert project.spans() == MARKED
 
 
+@pytest.mark.slow
 def test_the_tags_of_token_lists_may_be_class_indices(new):
     names = ["O", "B-PER", "I-PER", "B-home_town", "I-home_town"]
     rows = [{"tokens": SENTENCE.split(), "ner_tags": [names.index(tag) for tag in SCHEMES["iob2"].split()]},
@@ -267,6 +282,7 @@ def test_the_tags_of_token_lists_may_be_class_indices(new):
     assert project.spans() == MARKED
 
 
+@pytest.mark.slow
 def test_token_lists_keep_their_annotators_and_their_other_labels(new):
     row = {"text": "Ada sings", "tokens": ["Ada", "sings"], "tags": ["B-PER", "O"], "label": "good"}
     table = lines(row | {"annotator": name} for name in PEOPLE)
@@ -275,6 +291,7 @@ def test_token_lists_keep_their_annotators_and_their_other_labels(new):
         assert (done["items"], done["annotations"], done["settled"]) == (1, 3, 1)
 
 
+@pytest.mark.slow
 def test_a_text_file_has_one_text_a_line_unless_it_is_a_table(new):
     project = new()
     done = project.load("lines.txt", ("\r\n\r\n".join(TEXTS)).encode("cp1252"))
@@ -282,6 +299,7 @@ def test_a_text_file_has_one_text_a_line_unless_it_is_a_table(new):
     assert project.load("table.txt", "id,text\n1,Tea\n")["format"] == "csv"
 
 
+@pytest.mark.slow
 def test_a_plain_table_says_that_its_answers_were_not_taken(new):
     table = delimited([{"text": text, "annotator": name, "label": label} for _, text, _, name, label in votes()])
     project = new()
@@ -293,6 +311,7 @@ def test_a_plain_table_says_that_its_answers_were_not_taken(new):
     assert 'row 2, label: "poor" is not a label of this project; add it' in wrong
 
 
+@pytest.mark.slow
 def test_ratings_may_have_a_point_and_a_column_for_each_rater(new):
     project = new(kind="rating", labels=[])
     done = project.load("r.csv", "text,rater_1,rater_2\nTea,4.0,4\nMilk,,2.0\n", "--as", "annotations")
@@ -312,6 +331,7 @@ def test_the_majority_of_all_imported_answers_settles_a_task(site_on_each_databa
     assert late["notes"][0].startswith("1 of the tasks settled on their first answers")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(1, 20)))
 def test_damaged_exports_are_read_or_refused(new, seed):
     source = random.Random(seed)

@@ -54,6 +54,7 @@ def examples(folder) -> list[dict]:
     return sorted(found, key=lambda example: example["group"])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("kind", "format"), CASES)
 def test_the_folder_comes_back_once(site, text_projects, tmp_path, kind, format):
     folder, copy = exported(text_projects[kind], format, tmp_path / "export"), Copy(site, kind)
@@ -63,6 +64,7 @@ def test_the_folder_comes_back_once(site, text_projects, tmp_path, kind, format)
     assert examples(copy.export(tmp_path / "copy")) == examples(original)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("format", "files"), [("parquet", "data/*"), ("csv", "spreadsheets/*")])
 def test_single_files_are_uploaded_with_the_split_of_their_name(site, text_projects, tmp_path, format, files):
     project, copy = text_projects["classification"], Copy(site, "classification")
@@ -73,12 +75,14 @@ def test_single_files_are_uploaded_with_the_split_of_their_name(site, text_proje
     assert examples(copy.export(tmp_path / "copy")) == examples(exported(project, "jsonl", tmp_path / "first"))
 
 
+@pytest.mark.slow
 def test_the_preview_describes_the_question(site, text_projects, tmp_path):
     folder = exported(text_projects["rating"], "csv", tmp_path / "export")
     [question] = json.loads(Copy(site, "rating").run("import", folder, "--preview"))["questions"]
     assert (question["kinds"], question["scale"]) == (["rating"], {"min": 1, "max": 5})
 
 
+@pytest.mark.slow
 def test_the_project_that_exported_it_gains_nothing(site, text_projects, tmp_path):
     copy = Copy(site, "span")
     copy.run("import", exported(text_projects["span"], "jsonl", tmp_path / "export"))
@@ -87,6 +91,7 @@ def test_the_project_that_exported_it_gains_nothing(site, text_projects, tmp_pat
     assert copy.tasks() == before
 
 
+@pytest.mark.slow
 def test_labels_of_another_question_are_left_out_with_a_word(site, text_projects, tmp_path):
     copy = Copy(site, "span")
     said = copy.run("import", exported(text_projects["rating"], "jsonl", tmp_path / "export"))
@@ -94,6 +99,7 @@ def test_labels_of_another_question_are_left_out_with_a_word(site, text_projects
     assert [task["state"] for task in copy.tasks()] == ["open"] * len(text_projects["rating"].items)
 
 
+@pytest.mark.slow
 def test_an_export_that_cannot_come_back_whole_is_refused(site, text_projects, tmp_path):
     copy, project = Copy(site, "pairwise"), text_projects["pairwise"]
     pairs = exported(project, "preference", tmp_path / "pairs")

@@ -30,6 +30,7 @@ def calls(site):
     return Transcribed(site).load(files, "&cut=segments")
 
 
+@pytest.mark.slow
 def test_only_generated_labels_differ_between_recordings(site):
     files = diarised("spk7_a", GENERATED + GLOBAL) | diarised("spk7_b", GENERATED + GLOBAL)
     project = Transcribed(site).load(files, "&cut=segments")
@@ -39,6 +40,7 @@ def test_only_generated_labels_differ_between_recordings(site):
     assert speakers(project.load(files, "&cut=segments")) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extension, declared, people", [
     ("cha", "PAR0 Participant", 2), ("cha", "MOT Mother Mother", 2), ("cha", "CHI Ida Target_Child", 1),
     ("trs", "local", 2), ("trs", "global", 1),
@@ -54,6 +56,7 @@ def test_a_format_can_say_that_a_name_is_local(site, extension, declared, people
     assert len(speakers(project)) == people
 
 
+@pytest.mark.slow
 def test_a_manifest_of_turns_has_local_speakers_and_a_list_of_clips_has_not(site):
     turns = [
         {"audio_filepath": name, "offset": index, "duration": 0.5, "text": "yes", "speaker": f"speaker_{index}"}
@@ -82,11 +85,13 @@ def test_leakage_spans_recordings_only_for_a_name(calls):
     assert check["verdict"] == "fail" and "Ann" in str(check) and "SPEAKER_01" not in str(check)
 
 
+@pytest.mark.slow
 def test_formats_without_speakers_say_so(calls):
     for format, rows in {"ljspeech": 4, "ctm": 4, "srt": 4, "kaldi": 0}.items():
         assert caveat_rows(calls.exported(format), "cannot tell apart") == rows, format
 
 
+@pytest.mark.slow
 def test_one_voice_in_a_file_needs_no_warning(site):
     project = Transcribed(site).add_clips([{"text": "yes", "speaker": name} for name in ("ann", "bob")])
     assert caveat_rows(project.exported("ljspeech"), "speaker") == 2

@@ -32,6 +32,7 @@ def test_a_recording_that_begins_like_utf16_is_a_recording(site, tmp_path, name)
     assert Project(site).load(tmp_path / name, *ANSWERS)["items"] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("own", [{}, {"bob/wavs/2.wav": C}])
 def test_a_missing_clip_is_not_taken_from_another_folder(site, tmp_path, own):
     files = {"ann/wavs/1.wav": A, "ann/wavs/2.wav": B, "ann/metadata.csv": "2|ann", "bob/metadata.csv": "1|x\n2|bob"}
@@ -40,6 +41,7 @@ def test_a_missing_clip_is_not_taken_from_another_folder(site, tmp_path, own):
     assert "its recording is missing" in said
 
 
+@pytest.mark.slow
 def test_a_missing_clip_is_not_taken_from_an_earlier_import(site, tmp_path):
     project = Project(site)
     project.load(write_folder(tmp_path / "a", {"wavs/1.wav": A, "metadata.csv": "1|ann"}))
@@ -47,6 +49,7 @@ def test_a_missing_clip_is_not_taken_from_an_earlier_import(site, tmp_path):
     assert project.examples() == [(0.5, None, None), (0.6, "bob", None)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "content", "seconds", "label", "remark"),
     [
@@ -69,6 +72,7 @@ def test_what_is_made_of_times_and_labels_is_reported(site, tmp_path, name, cont
     assert remark in said
 
 
+@pytest.mark.slow
 def test_timit_arrives_without_sample_numbers_and_stray_documents(site, tmp_path):
     files = {
         "TRAIN/DR1/ANN0/SA1.WAV": A, "TRAIN/DR1/ANN0/SA1.TXT": "0 4000 Yes.", "TRAIN/DR1/ANN0/SA1.WRD": "9 3000 yes",
@@ -79,11 +83,13 @@ def test_timit_arrives_without_sample_numbers_and_stray_documents(site, tmp_path
     assert "DOC/INFO.TXT left out" in said
 
 
+@pytest.mark.slow
 def test_a_speaker_may_follow_the_text(site, tmp_path):
     files = {"a.wav": A, "b.wav": B, "c.wav": C, "list.txt": "a.wav|你好|0\nb.wav|再见|1\nc.wav|谢谢|0"}
     assert speakers(imported(site, tmp_path, files)[0]) == {"你好": "0", "再见": "1", "谢谢": "0"}
 
 
+@pytest.mark.slow
 def test_two_speakers_in_a_segment_are_parted_only_by_word_times(site, tmp_path):
     said = [("Ready?", "Al"), ("Yes", "Bo"), ("sir", "Bo")]
     words = [{"word": word, "start": n, "end": n + 1, "speaker": who} for n, (word, who) in enumerate(said)]
@@ -96,6 +102,7 @@ def test_two_speakers_in_a_segment_are_parted_only_by_word_times(site, tmp_path)
     assert speakers(project) == {"Ready?": "Al", "Yes sir": "Bo", "hi hello": None}
 
 
+@pytest.mark.slow
 def test_exports_keep_their_language_and_find_their_recording(site, tmp_path):
     files = {"a.wav": A, "metadata.csv": "file_name,text,language,split\na.wav,hi,cy,train"}
     original, _ = imported(site, tmp_path / "in", files)
@@ -109,6 +116,7 @@ def test_exports_keep_their_language_and_find_their_recording(site, tmp_path):
     assert captioned.examples() == [(0.5, "hi", None)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("ends", "names", "lengths"), [
     ([2, 3, 4, 4], [None] * 4, [1, 1, 1, 1]), ([2, 3, 4, 4], ["Al", "Bo"] * 2, [1, 2, 2, 2]),
     ([1.5, 2, 3, 4], [None] * 4, [1, 1, 1, 1.5])], ids=["display times", "two speakers", "an interruption"])
@@ -121,6 +129,7 @@ def test_only_the_overlap_of_automatic_captions_is_removed(site, tmp_path, ends,
     assert ("automatic captions" in said) == (max(lengths) == 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pattern", ["/content/voice/wavs/{}.npy", "mels/{}.pt", "wavs/{}.wav.npy"])
 def test_a_list_may_name_the_spectrograms_of_its_clips(site, tmp_path, pattern):
     listed = f"{pattern.format(1)}|Good day.\n{pattern.format(2)}|Good night."
@@ -128,6 +137,7 @@ def test_a_list_may_name_the_spectrograms_of_its_clips(site, tmp_path, pattern):
     assert project.examples() == [(0.5, "Good day.", None), (0.6, "Good night.", None)]
 
 
+@pytest.mark.slow
 def test_a_text_without_times_can_name_its_recording(site, tmp_path):
     folder = write_folder(tmp_path, {"memo.wav": A, "script.txt": "Hello there."})
     project = Project(site)

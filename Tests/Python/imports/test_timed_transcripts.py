@@ -44,6 +44,7 @@ def said(result: dict) -> str:
     return " ".join(result["notes"] + result["left_out"])
 
 
+@pytest.mark.slow_variants("talk.json", "talk.de.srt")
 @pytest.mark.parametrize("name", FILES)
 def test_each_task_gets_the_words_spoken_in_it(site, shared, load, name):
     result = load(shared, name, FILES[name], f"--model={name}")
@@ -52,6 +53,7 @@ def test_each_task_gets_the_words_spoken_in_it(site, shared, load, name):
     assert ("placed by an estimate" in said(result)) == (name in talk.WITHOUT_WORD_TIMES)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "encoding", "line_end"), [
     ("talk_words.TextGrid", "utf-16", "\r\n"), ("talk.TextGrid", "utf-16-be", "\r"), ("talk.tsv", "cp1252", "\r"),
     ("all.ctm", "utf-8-sig", "\r\n"), ("interview.eaf", "utf-16", "\n"), ("talk.json", "utf-16", "\n"),
@@ -62,6 +64,7 @@ def test_other_encodings_and_line_ends(site, shared, load, name, encoding, line_
     assert drafts(site, shared) == WORDS
 
 
+@pytest.mark.slow
 def test_text_without_spaces_is_divided_at_its_words(site, shared, load):
     spoken = ["今日", "は、", "「晴れ」", "です。", "明日", "も"]
     words = [(word, *time) for word, time in zip(spoken, talk.TIMES, strict=True)]
@@ -69,6 +72,7 @@ def test_text_without_spaces_is_divided_at_its_words(site, shared, load):
     assert drafts(site, shared) == spoken
 
 
+@pytest.mark.slow
 def test_cuts_move_to_the_ends_of_segments_without_word_times(site, load):
     project = talk_project(site)
     assert load(project, "talk.srt", talk.srt(SEGMENTS[:2]), "--dry-run")["rows"] == 2
@@ -89,6 +93,7 @@ def test_half_a_transcript_settles_only_the_half_that_it_covers(site, load):
     assert "sound that no segment covers" in result["error"]["message"]
 
 
+@pytest.mark.slow
 def test_with_answers_present_a_segment_that_spans_tasks_is_no_answer(site, load):
     project = talk_project(site)
     assert site.answer("lead", project, "mine")
@@ -112,6 +117,7 @@ def test_a_second_or_corrected_transcript_says_what_it_changed(site, load):
     assert "another answer" in load(project, "talk.json", corrected, "--as=annotations")["error"]["message"]
 
 
+@pytest.mark.slow
 def test_the_language_is_recorded_and_translations_are_refused(site, load):
     project = talk_project(site, ONE_TASK)
     english = talk.whisper([(0, 10, "It is not what you think, and the rest of it is to come.", [])], language="de")
@@ -123,6 +129,7 @@ def test_the_language_is_recorded_and_translations_are_refused(site, load):
     assert load(project, "talk.fra.srt", talk.srt(), "--translation")["predictions"] == 1
 
 
+@pytest.mark.slow
 def test_a_name_is_never_guessed(site, load):
     project = talk_project(site, ONE_TASK, "day 1/Talk (new).wav")
     site.upload(project, "day 2/Talk (new).wav", bursts(5))
@@ -135,6 +142,7 @@ def test_a_name_is_never_guessed(site, load):
     assert drafts(site, project)[1] == SENTENCES[0]
 
 
+@pytest.mark.slow
 def test_a_recording_and_its_transcript_come_together_in_any_order(site, tmp_path):
     project = talk_project(site, recording=None)
     (tmp_path / "talk.json").write_text(talk.whisperx())
@@ -146,6 +154,7 @@ def test_a_recording_and_its_transcript_come_together_in_any_order(site, tmp_pat
     assert [task["chunk"]["speaker"] for task in current_tasks(site.lead, project)][::2] == talk.SPEAKERS
 
 
+@pytest.mark.slow
 def test_a_call_is_cut_at_its_turns_and_each_speaker_gets_their_words(site, load):
     samples, rate = soundfile.read(io.BytesIO(talk.TALK))
     is_second = (numpy.arange(samples.size) // int(3.6 * rate)) == 1
@@ -162,6 +171,7 @@ def test_a_call_is_cut_at_its_turns_and_each_speaker_gets_their_words(site, load
     assert labels(site, project) == SENTENCES
 
 
+@pytest.mark.slow
 def test_speakers_who_talk_at_once_keep_their_own_words(site, load):
     project = talk_project(site)
     grid = talk.textgrid({"ann": [(0, 3, "So I said"), (3.2, 4.8, "no")], "bob": [(1.8, 3, "Really")]})
@@ -171,12 +181,14 @@ def test_speakers_who_talk_at_once_keep_their_own_words(site, load):
     assert "--tier" in load(project, "talk.TextGrid", talk.textgrid({"phones": [(0, 1, "G")]}))["error"]["message"]
 
 
+@pytest.mark.slow
 def test_a_project_of_texts_takes_rows_with_times_as_items(site, load):
     project = site.create_project("Topics", kind="classification", labels=["a", "b"])
     result = load(project, "talk.segments.json", FILES["talk.segments.json"])
     assert (result["items"], result["read_as"]) == (3, "a table")
 
 
+@pytest.mark.slow
 def test_rows_need_not_cover_pauses(site, load):
     project = talk_project(site, ONE_TASK)
     rows = [{"source": "talk.wav", "start": start, "end": end, "label": word} for start, end, word in talk.WORD_TIER]
@@ -187,6 +199,7 @@ def test_rows_need_not_cover_pauses(site, load):
     assert desk(site, project)[0]["suggestion"] == " ".join(WORDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "problem"), [
     ("talk.json", talk.whisper([(5, 2, "Backwards", [])]), "segment 1 has no valid times"),
     ("talk.json", talk.whisper()[:-40], "not valid JSON"),
@@ -200,6 +213,7 @@ def test_damage_is_named(shared, load, name, content, problem):
     assert problem in load(shared, name, content)["error"]["message"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(1, 40)))
 def test_mutated_files_are_imported_or_refused(site, shared, tmp_path, seed):
     rng = random.Random(seed)
@@ -216,6 +230,7 @@ def test_mutated_files_are_imported_or_refused(site, shared, tmp_path, seed):
         assert result["error"]["message"] if "error" in result else result["records"] > 0, (name, bytes(data))
 
 
+@pytest.mark.slow
 def test_one_transcript_in_several_formats_is_one_vote(site, load):
     project = site.create_project("Three formats", policy="2/3", chunking=ONE_TASK)
     site.upload(project, "talk.wav", talk.TALK)
@@ -225,6 +240,7 @@ def test_one_transcript_in_several_formats_is_one_vote(site, load):
     assert load(project, "talk.vtt", FILES["talk.vtt"], "--as=annotations", "--author=bea")["settled"] == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_corrected", [False, True])
 def test_whispers_output_folder_arrives_once_and_a_corrected_text_with_it(site, tmp_path, is_corrected):
     project, words = talk_project(site, recording=None), [*WORDS[:4], "FIFTH" if is_corrected else WORDS[4], WORDS[5]]

@@ -54,6 +54,7 @@ VOTES = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", VOTES)
 def test_the_right_votes_count_and_the_rest_is_reported(tmp_path, name):
     content, label, votes, note = VOTES[name]
@@ -70,6 +71,7 @@ def test_a_batch_may_lack_only_the_cells_for_its_review(tmp_path, row, is_noted)
     assert ("fewer cells" in consensus.run(tmp_path / "batch.csv", "--out", "-").stderr) == is_noted
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", [name for name in EXPORTS if not name.endswith(".parquet")])
 def test_splits_are_compared_by_their_items(tmp_path, name):
     train, test = tmp_path / f"train-{name}", tmp_path / f"test-{name}"

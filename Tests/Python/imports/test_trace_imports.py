@@ -70,6 +70,7 @@ def form(site) -> EmptyForm:
     return EmptyForm(site, dialog="chat")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", FILES)
 def test_the_last_call_of_each_trace_is_its_chat(form, name):
     result = form.load(FILES[name], name)
@@ -80,6 +81,7 @@ def test_the_last_call_of_each_trace_is_its_chat(form, name):
     assert form.load(FILES["lines.jsonl"])["items_present"] == 2
 
 
+@pytest.mark.slow
 def test_tools_model_and_conversation_are_kept(form, tmp_path):
     spans = run(1) + run(2)
     for each in spans:
@@ -94,6 +96,7 @@ def test_tools_model_and_conversation_are_kept(form, tmp_path):
     assert len(rows) == 2 and len({row["group"] for row in rows}) == 1
 
 
+@pytest.mark.slow
 def test_deeply_nested_tools_stay_whole(form):
     schema = {"type": "string", "enum": ["a"]}
     for _ in range(4):
@@ -103,6 +106,7 @@ def test_deeply_nested_tools_stay_whole(form):
     assert json.loads(form.tasks()[0]["chunk"]["metadata"]["tools"]) == tools
 
 
+@pytest.mark.slow
 def test_spans_of_a_trace_meet_across_batches(form):
     first, last = run(1)[1], run(1)[4]
     filler = [otlp([span(9, 1, "execute_tool", **{"tool.call.result": "x" * 300_000})]) for _ in range(8)]
@@ -110,6 +114,7 @@ def test_spans_of_a_trace_meet_across_batches(form):
     assert chats_of(form) == [chat(1)]
 
 
+@pytest.mark.slow
 def test_the_result_names_each_kind_of_omission(form, tmp_path):
     hello, picture = said("user", "Hello"), {"type": "blob", "modality": "image", "content": "aGVsbG8="}
     spans = [
@@ -132,6 +137,7 @@ def test_the_result_names_each_kind_of_omission(form, tmp_path):
         ["Hello\n[image]", "One"], ['{"args":[1]}'], ["Alone"]]
 
 
+@pytest.mark.slow
 def test_an_agents_span_supplies_the_history_or_the_reply_that_a_call_lacks(form):
     question, calls, results = run(1)[4]["attributes"]["gen_ai.input.messages"]
     [answer] = run(1)[4]["attributes"]["gen_ai.output.messages"]
@@ -143,6 +149,7 @@ def test_an_agents_span_supplies_the_history_or_the_reply_that_a_call_lacks(form
     assert chats_of(form) == [chat(1)[1:], [ASKED, REPLY]]
 
 
+@pytest.mark.slow
 def test_tools_and_instructions_on_another_span_are_reported(form):
     spans = [
         span(1, 1, "invoke_agent", end=9, input=[ASKED], output=[REPLY]), span(1, 2, input=[ASKED], tools=TOOLS),
@@ -152,6 +159,7 @@ def test_tools_and_instructions_on_another_span_are_reported(form):
     assert line.startswith("2 chats without the system instructions") and line.endswith(f"trace {1:032x})")
 
 
+@pytest.mark.slow
 def test_messages_in_events_and_log_records_are_read(form):
     [record] = otlp(run(1)[4:], is_structured=True)["resourceSpans"][0]["scopeSpans"][0]["spans"]
     form.load(lines({"resourceLogs": [{"scopeLogs": [{"logRecords": [record]}]}]}))
@@ -162,6 +170,7 @@ def test_messages_in_events_and_log_records_are_read(form):
     assert chats_of(form) == [chat(1), chat(2)]
 
 
+@pytest.mark.slow
 def test_input_and_output_in_every_layout_give_the_same_chat(form):
     inputs = [[ASKED], json.dumps([ASKED]), {"model": "m", "messages": [ASKED]}, str([ASKED]), [[ASKED]],
               [{"type": "human", "content": "Is it far?"}]]
@@ -177,12 +186,14 @@ def test_input_and_output_in_every_layout_give_the_same_chat(form):
     assert form.tasks()[0]["chunk"]["metadata"] == {"team": "a"}
 
 
+@pytest.mark.slow
 def test_a_reply_in_json_stays_as_it_is_written(form):
     replies = ['{"text": "Hi", "mood": "glad"}', '{"from": "Ann", "message": "Hi"}', '[{"a": 1}]', "[1, 2]", '"Hi"']
     form.load(as_csv([{"input": json.dumps([ASKED]), "output": reply} for reply in replies]), "rows.csv")
     assert [turns[-1] for turns in chats_of(form)] == [{"role": "assistant", "content": reply} for reply in replies]
 
 
+@pytest.mark.slow
 def test_rows_keep_their_numbers_and_their_answers(form):
     rows = [{"input": [ASKED], "output": "Far.", "good": "yes"}, {"input": None, "output": None, "good": "no"}]
     [line] = form.load(lines(*rows), subject="gold")["left_out"]
@@ -191,12 +202,14 @@ def test_rows_keep_their_numbers_and_their_answers(form):
         form.load(lines(*rows, {"input": [ASKED], "output": "Near.", "good": "maybe"}), subject="gold")
 
 
+@pytest.mark.slow
 def test_a_form_that_shows_input_and_output_reads_the_plain_table(site):
     form = EmptyForm(site, input="chat", output="text")
     assert form.load(lines({"input": [ASKED], "output": "Two miles."}))["format"] == "jsonl"
     assert form.fields() == [{"input": [ASKED], "output": "Two miles."}]
 
 
+@pytest.mark.slow
 def test_what_cannot_be_imported_says_what_to_do(site, form):
     with pytest.raises(AssertionError, match="no field of the type chat"):
         EmptyForm(site, prompt="text").load(FILES["lines.jsonl"])
@@ -217,6 +230,7 @@ def reshaped(value, rng: random.Random):
     return [reshaped(element, rng) for element in value] if isinstance(value, list) else value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(1, 40)))
 def test_mutated_traces_are_imported_or_refused(site, form, tmp_path, seed):
     rng = random.Random(seed)

@@ -54,11 +54,13 @@ SAME_SPEECH = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", SAME_SPEECH)
 def test_only_the_speech_is_read_and_at_its_times(project, name):
     assert [segment[:3] for segment in segments(project, name, SAME_SPEECH[name])] == SAID
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "texts"), [
     ("a.tsv", 'start\tend\ttext\n0\t900\t"Go on,\n900\t2000\tplease."\n2000\t3000\t"No."\n',
      ['"Go on,', 'please."', '"No."']),
@@ -79,6 +81,7 @@ def test_texts_arrive_as_they_were_said(project, name, content, texts):
     assert [segment[2] for segment in segments(project, name, content)] == texts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "speakers"), [
     ("a.json", talk.amazon(), ["spk_0", "spk_1"]),
     ("a.json", talk.deepgram(), ["Speaker 0", "Speaker 1"]),
@@ -94,6 +97,7 @@ def test_speakers(project, name, content, speakers):
     assert [by_start[0], by_start[3.6], by_start[7.2]] == [*speakers, speakers[0]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("write", [talk.amazon, talk.deepgram, talk.assemblyai])
 def test_the_channels_of_a_call(tmp_path, write):
     write_folder(tmp_path, {"a.wav": clip(11, channels=2), "a.json": write(by_channel=True)})
@@ -103,6 +107,7 @@ def test_the_channels_of_a_call(tmp_path, write):
     assert [chunk["channel"] for chunk in sorted(chunks, key=lambda chunk: chunk["start"])] == [0, 0, 1, 1, 0, 0]
 
 
+@pytest.mark.slow
 def test_people_who_speak_at_once(project):
     turn = '<Turn speaker="bob ann" startTime="1" endTime="2"><Sync time="1"/><Who nb="1"/>no<Who nb="2"/>yes</Turn>'
     assert segments(project, "a.trs", talk.trs(turn)) == [(1, 2, "no", "Speaker 2"), (1, 2, "yes", "Ann")]
@@ -110,6 +115,7 @@ def test_people_who_speak_at_once(project):
     assert [segment[3] for segment in segments(project, "a.TextGrid", listener)] == ["Ann", "Bo", "Ann", "Bo"]
 
 
+@pytest.mark.slow
 def test_chat_without_times_is_placed_or_reported(project, tmp_path):
     text = talk.chat("*BOB:\tone . •0_1000•\n*BOB:\tand two .\n*BOB:\tthree . •3000_4000•\n*BOB:\tfour .\n")
     assert segments(project, "a.cha", text)[1] == (1, 3, "and two.", "BOB")
@@ -117,6 +123,7 @@ def test_chat_without_times_is_placed_or_reported(project, tmp_path):
     assert "from line 9 on" in result["left_out"][0] and "placed by their neighbours" in str(result["notes"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "option", "unread"), [
     ("talk.TextGrid", beside_speech("Deutsch", "Na, hallo.", "Tschüss."), "--tier=Ann", "Deutsch"),
     ("talk.TextGrid", talk.textgrid({"Ann": SAID, "scene": [(0, 8, "at the door")]}), "--tier=Ann", "scene"),
@@ -130,6 +137,7 @@ def test_an_unclear_role_is_asked_about(project, tmp_path, name, content, option
     assert unread in str(project.load(path, "--dry-run", option)["notes"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "problem"), [
     ("talk.xml", '<?xml version="1.0"?><tt xmlns="http://www.w3.org/ns/ttml"/>', "(TTML), which Quorum does not read"),
     ("talk.json", '{"results": [{"alternatives": [{"words": [{"startTime": "1s"}]}]}]}', "(Google Cloud"),
@@ -144,6 +152,7 @@ def test_a_refusal_names_its_cause(project, tmp_path, name, content, problem):
     assert problem in project.run(write_folder(tmp_path, {name: content}) / name, "--dry-run").stderr
 
 
+@pytest.mark.slow
 def test_an_uploaded_transcript_is_imported_or_named(site):
     project = talk.talk_project(site)
     site.upload(project, "talk.cha", talk.chat().encode())
@@ -152,6 +161,7 @@ def test_an_uploaded_transcript_is_imported_or_named(site):
         site.upload(project, "talk.lrc", b"[00:01.00]Hello\n")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("subject", "texts"), [
     ("predictions", talk.drafts), pytest.param("annotations", talk.labels, marks=pytest.mark.slow(release=True))])
 def test_an_overlong_segment_leaves_its_neighbours(site, tmp_path, subject, texts):

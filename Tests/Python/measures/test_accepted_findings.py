@@ -50,6 +50,7 @@ def test_an_accepted_finding_stays_visible(tmp_path):
         assert "1 finding accepted" in report and "until 2999-06-30): Prices rose in March." in report
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "terms", "reason"),
     [
@@ -67,6 +68,7 @@ def test_what_an_acceptance_does_not_cover(tmp_path, change, terms, reason):
     assert reason in gate(tmp_path, change, PRICES | terms)[1]["drift.columns"]
 
 
+@pytest.mark.slow
 def test_accepted_leakage_returns_when_it_grows(tmp_path):
     def failures(copies, size):
         accept = {"check": "leakage.exact_overlap", "size": size, "reason": "Both splits have the sample orders."}
@@ -93,6 +95,7 @@ def test_accepted_copies_hide_no_edited_ones(tmp_path):
     assert "leakage.near_overlap" in failures([*texts[180:], texts[0] + " edited", texts[1] + " edited"])
 
 
+@pytest.mark.slow
 def test_the_printed_lines_accept_everything_that_was_found(tmp_path):
     train, test = orders(1, 500), dearer(orders(2, 200, 400))
     test = pandas.concat([test, train[:30]]).assign(note="write to ann.lee@mailbox.org")
@@ -110,6 +113,7 @@ def test_the_printed_lines_accept_everything_that_was_found(tmp_path):
     assert f"{len(lines)} findings accepted" in text and "did not make" not in text
 
 
+@pytest.mark.slow
 def test_an_acceptance_without_a_finding_is_pointed_out(tmp_path):
     gate(tmp_path, lambda table: table, PRICES)
     text = run(tmp_path / "data", "--settings", tmp_path / "quorum.yaml", "--checks", "drift.columns").stdout

@@ -5,6 +5,7 @@ import re
 import shlex
 import subprocess
 
+import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of
@@ -31,6 +32,7 @@ def test_stock_phrases_warn_and_a_distinctive_copy_among_them_fails(tmp_path):
     assert verdict("leakage.exact_overlap", *split_options(tmp_path, names[:45], names[40:])) == "fail"
 
 
+@pytest.mark.slow
 def test_placeholders_are_no_personal_data(tmp_path):
     harmless = ["Write to jo@example.com today.", "Call (202) 555-0143 now.", "Open 192.168.0.1 in a browser."]
     assert verdict("privacy.pii", save(texts(*harmless), tmp_path / "a.jsonl")) == "pass"
@@ -38,6 +40,7 @@ def test_placeholders_are_no_personal_data(tmp_path):
         assert verdict("privacy.pii", save(texts(*harmless, real), tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_a_few_odd_cells_in_sentences_pass_and_many_warn(tmp_path):
     rows = [row | {"other": row["text"], "tags": ["a", "b"][:number % 3]} for number, row in enumerate(texts())]
     rows[0]["other"], rows[1]["text"] = "210", rows[1]["text"] + " cafÃ©"
@@ -45,6 +48,7 @@ def test_a_few_odd_cells_in_sentences_pass_and_many_warn(tmp_path):
     assert verdict("integrity.values", save(texts(*["cafÃ© au lait"] * 5), tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_a_few_duplicates_are_told_under_a_pass(tmp_path):
     rows = texts(count=300)
     found = by_id(measure(save(rows + rows[:1], tmp_path / "a.jsonl"), "--checks", "duplicates"))
@@ -53,6 +57,7 @@ def test_a_few_duplicates_are_told_under_a_pass(tmp_path):
     assert verdict("duplicates.exact", save(rows + rows[:3], tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_names_are_no_stereotype_but_occupations_are(tmp_path):
     generator = random.Random(1)
 
@@ -64,6 +69,7 @@ def test_names_are_no_stereotype_but_occupations_are(tmp_path):
     assert verdict("bias.npmi", save(said("doctor", "nurse"), tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     train, test, validation = (examples("text", 60, seed) for seed in (1, 2, 3))
     options = [*split_options(tmp_path / "my data", train + test[:5] + validation[:2], test),
@@ -81,6 +87,7 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     assert failures(measure(tmp_path / "clean")) == []
 
 
+@pytest.mark.slow
 def test_further_near_copies_are_an_alarm_of_their_own_if_they_are_many(tmp_path):
     train, test = examples("text", 60, 1), examples("text", 60, 2)
     near = [row | {"text": row["text"] + " too"} for row in test[5:8]]
@@ -89,6 +96,7 @@ def test_further_near_copies_are_an_alarm_of_their_own_if_they_are_many(tmp_path
         assert (found["verdict"], found["cause"]) == ("fail", cause)
 
 
+@pytest.mark.slow
 def test_the_page_shows_both_examples_with_what_they_share(tmp_path, new_page):
     train, test = examples("text", 60, 1), examples("text", 30, 2)
     train += [row | {"text": "<b>Really</b> " + row["text"]} for row in test[:3]]
@@ -106,6 +114,7 @@ def test_the_page_shows_both_examples_with_what_they_share(tmp_path, new_page):
     assert [fault for fault in faults_of(page) if not re.fullmatch("broken: [0-9a-f]{30}", fault)] == []
 
 
+@pytest.mark.slow
 def test_a_common_phrase_passes_and_a_longer_passage_warns(tmp_path):
     generator = random.Random(9)
     train, test = ([{"text": sentence(generator, 8)} for _ in range(40)] for _ in range(2))
@@ -115,6 +124,7 @@ def test_a_common_phrase_passes_and_a_longer_passage_warns(tmp_path):
         assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
 
 
+@pytest.mark.slow
 def test_a_stock_sentence_in_long_texts_passes_and_a_copied_passage_warns(tmp_path):
     generator = random.Random(9)
     train, test = ([{"text": sentence(generator, 100)} for _ in range(40)] for _ in range(2))
@@ -124,6 +134,7 @@ def test_a_stock_sentence_in_long_texts_passes_and_a_copied_passage_warns(tmp_pa
         assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
 
 
+@pytest.mark.slow
 def test_swapped_premises_only_warn_and_copied_ones_fail(tmp_path):
     rows = examples("inference", 60, 1)
     swapped = [row | {"premise": row["hypothesis"], "hypothesis": row["premise"]} for row in rows]
@@ -133,6 +144,7 @@ def test_swapped_premises_only_warn_and_copied_ones_fail(tmp_path):
     assert verdict("duplicates.exact", save(rows + rows, tmp_path / "b.jsonl")) == "fail"
 
 
+@pytest.mark.slow
 def test_short_texts_that_are_one_shared_phrase_warn_only_if_they_are_many(tmp_path):
     generator = random.Random(3)
     train, test = ([{"text": sentence(generator, 8)} for _ in range(200)] for _ in range(2))
@@ -141,6 +153,7 @@ def test_short_texts_that_are_one_shared_phrase_warn_only_if_they_are_many(tmp_p
         assert verdict("leakage.ngram", *split_options(tmp_path, train + longer, test)) == expected
 
 
+@pytest.mark.slow
 def test_letters_of_a_script_without_spaces_count_as_half_a_word(tmp_path):
     generator = random.Random(4)
 
@@ -154,6 +167,7 @@ def test_letters_of_a_script_without_spaces_count_as_half_a_word(tmp_path):
         assert verdict("leakage.ngram", *split_options(tmp_path, train + added[0], test + added[1])) == expected
 
 
+@pytest.mark.slow
 def test_texts_that_share_a_passage_are_no_drift_but_another_topic_is(tmp_path):
     generator = random.Random(5)
 
@@ -167,6 +181,7 @@ def test_texts_that_share_a_passage_are_no_drift_but_another_topic_is(tmp_path):
     assert verdict("drift.vocabulary", *split_options(tmp_path, asked(0), asked(300))) != "pass"
 
 
+@pytest.mark.slow
 def test_free_wording_among_formulaic_texts_passes_and_gibberish_warns(tmp_path):
     generator = random.Random(6)
     rows = [{"text": f"the {place} in the city centre serves {food} food at a {price} price and is open until {hour}"}
@@ -178,6 +193,7 @@ def test_free_wording_among_formulaic_texts_passes_and_gibberish_warns(tmp_path)
     assert verdict("stats.perplexity", save([*rows, *reworded, gibberish], tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_some_swearing_passes_in_labeled_texts_but_not_in_texts_to_imitate(tmp_path):
     def swearing(count):
         return [row | {"text": row["text"] + " shit" * (number < count)}
@@ -189,17 +205,20 @@ def test_some_swearing_passes_in_labeled_texts_but_not_in_texts_to_imitate(tmp_p
     assert verdict("content.unsafe", save(unlabeled, tmp_path / "c.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_a_toll_free_number_is_nobodys(tmp_path):
     for number, expected in (("1-800-363-0143", "pass"), ("1-202-363-0143", "warn")):
         assert verdict("privacy.pii", save(texts(f"Call {number} now."), tmp_path / "a.jsonl")) == expected
 
 
+@pytest.mark.slow
 def test_repeated_stock_phrases_pass_and_copies_beside_them_warn(tmp_path):
     rows = texts(*["Yeah.", "What?", "Oh my God!"] * 20)
     assert verdict("duplicates.near", save(rows, tmp_path / "a.jsonl")) == "pass"
     assert verdict("duplicates.near", save(rows + rows[:40], tmp_path / "b.jsonl")) == "warn"
 
 
+@pytest.mark.slow
 def test_near_duplicates_with_different_labels_are_shown_side_by_side(tmp_path):
     rows = examples("text", 60, 1)
     twin = {"text": rows[0]["text"] + " too", "label": "other"}
@@ -210,6 +229,7 @@ def test_near_duplicates_with_different_labels_are_shown_side_by_side(tmp_path):
         (row["text"], str(row["label"])) for row in (rows[0], twin)}
 
 
+@pytest.mark.slow
 def test_a_negated_hypothesis_may_have_another_label_but_an_equal_one_may_not(tmp_path):
     rows = examples("inference", 60, 1)
     for added, expected in ((" not", "pass"), ("", "warn")):
@@ -217,6 +237,7 @@ def test_a_negated_hypothesis_may_have_another_label_but_an_equal_one_may_not(tm
         assert verdict("labels.conflicts", save([*rows, twin], tmp_path / "a.jsonl")) == expected
 
 
+@pytest.mark.slow
 def test_an_optional_context_may_be_missing_but_a_prompt_may_not(tmp_path):
     generator = random.Random(7)
     rows = [{name: sentence(generator, 9) for name in ("instruction", "input", "output")} for _ in range(90)]
@@ -225,6 +246,7 @@ def test_an_optional_context_may_be_missing_but_a_prompt_may_not(tmp_path):
         assert verdict("stats.columns", save(sparse, tmp_path / "a.jsonl")) == expected
 
 
+@pytest.mark.slow
 def test_row_numbers_with_gaps_restart_in_each_file_but_shared_identifiers_warn(tmp_path):
     def numbered(seed, numbers):
         return [row | {"Sr No.": number} for number, row in zip(numbers, examples("text", 100, seed), strict=False)]
@@ -235,12 +257,14 @@ def test_row_numbers_with_gaps_restart_in_each_file_but_shared_identifiers_warn(
         assert verdict("leakage.index", *options) == expected
 
 
+@pytest.mark.slow
 def test_one_duplicate_in_a_small_split_passes_and_two_warn(tmp_path):
     rows = texts(count=150)
     for count, expected in ((1, "pass"), (2, "warn")):
         assert verdict("duplicates.exact", save(rows + rows[:count], tmp_path / "a.jsonl")) == expected
 
 
+@pytest.mark.slow
 def test_grave_terms_in_labeled_texts_warn_from_one_in_a_hundred(tmp_path):
     for count, expected in ((1, "pass"), (3, "warn")):
         rows = [row | {"text": row["text"] + " kill yourself" * (number < count)}

@@ -46,6 +46,7 @@ def test_a_copy_is_found_behind_many_recordings_with_the_same_fingerprint_words(
     assert twins(written(tmp_path, train=[original, *crowd], test=[altered(original, 0)])) == {0: 0}
 
 
+@pytest.mark.slow
 def test_a_recurring_jingle_does_not_hide_the_alignment_of_a_trimmed_copy(speech, tmp_path):
     def broadcast(seed):
         dice = numpy.random.default_rng(seed)
@@ -58,12 +59,14 @@ def test_a_recurring_jingle_does_not_hide_the_alignment_of_a_trimmed_copy(speech
     assert twins(written(tmp_path, train=train, test=test)) == {row: row for row in range(len(train))}
 
 
+@pytest.mark.slow
 def test_all_but_one_of_many_copies_of_a_recording_are_surplus(speech, tmp_path):
     data = written(tmp_path, train=[speech[RATE:3 * RATE] * (1 - row / 1000) for row in range(80)])
     run(data, "--checks", "duplicates.audio", "--rows", tmp_path / "rows")
     assert pandas.read_csv(tmp_path / "rows/duplicates.audio.csv")["surplus"].tolist() == [False] + [True] * 79
 
 
+@pytest.mark.slow
 def test_headline_names_recordings_that_were_not_decoded(speech, tmp_path):
     data = written(tmp_path, train=[speech[:2 * RATE], speech[2 * RATE:4 * RATE]], test=[speech[4 * RATE:6 * RATE]])
 
@@ -78,6 +81,7 @@ def test_headline_names_recordings_that_were_not_decoded(speech, tmp_path):
     assert "could not be decoded here: copies of recordings." in headline()
 
 
+@pytest.mark.slow
 def test_headline_says_that_recordings_of_the_reference_are_not_searched(speech, tmp_path):
     data = written(tmp_path, train=[speech[:2 * RATE]], benchmark=[speech[:2 * RATE]])
     report = run(data / "train.csv", "--reference", data / "benchmark.csv").stdout

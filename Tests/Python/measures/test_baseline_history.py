@@ -28,6 +28,7 @@ def pipeline(fortnight, tmp_path):
     return fortnight.copy(tmp_path)
 
 
+@pytest.mark.slow_variants
 def test_an_ordinary_week_passes_with_its_weekend(pipeline):
     for day in range(TODAY, TODAY + 7):
         report = pipeline.report(trips(day))
@@ -58,6 +59,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.slow_variants("daily-unit", "daily-vanished", "daily-short")
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_broken_day_stops_for_its_cause_and_teaches_nothing(pipeline, fault):
     damage, check, words = FAULTS[fault]
@@ -66,6 +68,7 @@ def test_a_broken_day_stops_for_its_cause_and_teaches_nothing(pipeline, fault):
     assert pipeline.baseline.read_bytes() == before
 
 
+@pytest.mark.slow
 def test_the_stated_shares_are_those_of_the_days(pipeline):
     today = trips(TODAY).eval("price = price * 3")
     changes = {each["id"]: each for each in pipeline.report(today)["comparison"]["changes"]}
@@ -83,6 +86,7 @@ def test_the_page_draws_each_changed_column(pipeline, tmp_path):
     assert {name: chart.count("<circle") for name, chart in charts} == {"price": TODAY + 1, "distance": TODAY + 1}
 
 
+@pytest.mark.slow
 def test_an_accepted_change_is_kept_with_its_reason_and_passes_afterwards(pipeline):
     def in_cents(day):
         return trips(day).eval("price = price * 100")
@@ -96,6 +100,7 @@ def test_an_accepted_change_is_kept_with_its_reason_and_passes_afterwards(pipeli
     assert [version["number"] for version in pipeline.versions] == [*range(1, 8), TODAY + 1, *range(17, 45)]
 
 
+@pytest.mark.slow
 def test_a_slow_drift_stops_although_each_day_passes(pipeline):
     days = (trips(TODAY + step).eval(f"price = price * {1.012 ** step}") for step in range(60))
     reasons = next(stop for stop in map(pipeline.add, days) if stop)
@@ -194,6 +199,7 @@ def test_an_update_changes_few_lines_and_quotes_nothing(pipeline):
     assert len(text) < 50_000 and not re.search("harbour|Parcel|Monday", text)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("old", "new"),
     [('"number": 3,', '"number": 1,'), ('"price": [0,', '"price": [-1,'), ('"zero"', '"naught"'), ('"bins"', "====")],
@@ -203,6 +209,7 @@ def test_a_damaged_history_is_refused(pipeline, old, new):
     assert "damaged" in pipeline.run(trips(TODAY), expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_a_fault_in_a_rolling_window_is_not_diluted(tmp_path):
     def window(last):
         return pandas.concat([trips(day, rows=300) for day in range(last - 13, last + 1)], ignore_index=True)
@@ -215,6 +222,7 @@ def test_a_fault_in_a_rolling_window_is_not_diluted(tmp_path):
     assert report["gate"]["passed"] and report["comparison"]["splits"][0]["assumed"] == "replaced"
 
 
+@pytest.mark.slow
 def test_weather_passes_but_another_scale_does_not(tmp_path):
     levels = 8 + numpy.cumsum(numpy.random.default_rng(4).normal(0, 2, 25))
 
@@ -226,6 +234,7 @@ def test_weather_passes_but_another_scale_does_not(tmp_path):
     assert "'heat'" in pipeline.add(weather(24).eval("heat = heat + 273.15"))["changes.distributions"]
 
 
+@pytest.mark.slow
 def test_a_baseline_in_the_format_of_1_2_is_the_first_version(tmp_path):
     pipeline = Pipeline(tmp_path, True, trips(0))
     shutil.copy(Path(__file__).with_name("earlier_baseline.json"), pipeline.baseline)
@@ -235,6 +244,7 @@ def test_a_baseline_in_the_format_of_1_2_is_the_first_version(tmp_path):
     assert "in the last 8 versions" in pipeline.add(trips(8).eval("price = price * 2"))["changes.distributions"]
 
 
+@pytest.mark.slow
 def test_each_subset_has_its_own_history(tmp_path):
     def deliver(day, *options, factor=1):
         for name, scale in (("town", 1), ("country", 10 * factor)):
@@ -279,11 +289,13 @@ def test_appended_rows_are_judged_in_any_order_without_a_history(tmp_path):
     assert "'price' has shifted in the new rows" in reasons["changes.distributions"]
 
 
+@pytest.mark.slow
 def test_a_few_appended_rows_are_no_shift(tmp_path):
     first = trips(0, rows=3000)
     assert not any(new(tmp_path, first, pandas.concat([first, trips(1)[:rows]]), *QUICK) for rows in (1, 2, 5, 20))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "columns",
     [
@@ -323,6 +335,7 @@ def test_the_first_day_of_a_month_is_no_batch_but_another_unit_is(tmp_path):
     assert "'price'" in batches(trips(30).eval("price = price * 100"))["summary"]
 
 
+@pytest.mark.slow
 def test_single_outliers_and_constant_columns_are_new_only_if_named(tmp_path):
     first = trips(0, rows=3000)[["distance", "price"]].assign(extra=lambda day: day.index == 5)
     second = first.assign(price=first["price"].mask(first.index == 7, 90_123), extra=False)
@@ -332,6 +345,7 @@ def test_single_outliers_and_constant_columns_are_new_only_if_named(tmp_path):
     assert "integrity.numbers" in new(tmp_path, first, in_cents)
 
 
+@pytest.mark.slow
 def test_a_new_sample_may_draw_other_groups_but_not_lose_a_split(tmp_path):
     def sample(seed, train, test):
         random, groups = numpy.random.default_rng(seed), numpy.arange(train + test).repeat(20)
@@ -359,6 +373,7 @@ def test_one_short_stretch_without_a_change_is_not_new_but_a_long_one_is(tmp_pat
     assert "integrity.series" in new(tmp_path, readings(1, 0), readings(2, 200))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["source", "country", "origin", "shelf", "kind", "area"])
 def test_a_shuffled_column_is_found_whatever_its_name(tmp_path, name):
     first = trips(0)[["note"]].assign(**{name: trips(0)["depot"], "lang": "en"})
@@ -366,6 +381,7 @@ def test_a_shuffled_column_is_found_whatever_its_name(tmp_path, name):
     assert f"as before except in '{name}'" in new(tmp_path, first, second, *QUICK)["changes.distributions"]
 
 
+@pytest.mark.slow
 def test_a_usual_finding_hides_neither_its_growth_nor_copies_across_splits(tmp_path):
     def deliver(day, mails=4, copies=0):
         train = trips(day)

@@ -40,6 +40,7 @@ def earlier(request, tmp_path_factory):
     return baseline(version(tmp_path_factory.mktemp("baseline") / "data"), request.param)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("change", "check", "words"),
     [
@@ -100,6 +101,7 @@ def test_too_few_changed_labels_to_warn_of_are_still_counted(tmp_path):
     assert "and 1 differs, too few to warn" in " ".join(run(one, *QUICK, "--compare", old, "--all").stdout.split())
 
 
+@pytest.mark.slow
 def test_label_errors_must_grow_by_more_than_fitting_again_explains(tmp_path):
     random = numpy.random.default_rng(3)
     table = pandas.DataFrame(random.normal(size=(3100, 4)), columns=list("abcd"))
@@ -165,6 +167,7 @@ def test_other_patients_are_no_shift_but_another_unit_is(tmp_path):
     assert "'weight'" in new(write(visits(2, 2.2), tmp_path / "pounds.csv"), old)["changes.distributions"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("leaked, others, has_grown", [(44, 176, False), (41, 159, True), (52, 208, True)])
 def test_a_known_leak_may_grow_only_a_little_and_with_its_split(tmp_path, leaked, others, has_grown):
     train, unseen = orders(1, 1000), orders(2, 300, 10_000)
@@ -176,6 +179,7 @@ def test_a_known_leak_may_grow_only_a_little_and_with_its_split(tmp_path, leaked
     assert ("leakage.exact_overlap" in new(data("new", leaked, others), old)) == has_grown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["compact", "released"])
 def test_a_known_finding_hides_no_other(tmp_path, kind):
     def data(name, fee=0, mails=1, seeds=(1, 2), rows=1000):
@@ -192,6 +196,7 @@ def test_a_known_finding_hides_no_other(tmp_path, kind):
     assert "1 before, 300 now" in new(data("mails", mails=300), old)["privacy.pii"]
 
 
+@pytest.mark.slow
 def test_changes_count_only_where_the_gate_asks(tmp_path):
     old = baseline(version(tmp_path / "old"))
     data = version(tmp_path / "new", lambda table: table.drop(columns="fee"))
@@ -203,6 +208,7 @@ def test_changes_count_only_where_the_gate_asks(tmp_path):
     assert not new(data, old, "--settings", settings_file(tmp_path, {"accept": [accept]}))
 
 
+@pytest.mark.slow
 def test_settings_name_a_baseline_before_it_exists(tmp_path):
     data = version(tmp_path / "data", lambda table: table.assign(age=table["age"].mask(table.index == 0, 200)))
     rules = {

@@ -103,6 +103,7 @@ def test_every_dropped_duplicate_equals_a_kept_row(tmp_path, seed):
     assert len(left) == len(set(left))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options", [[], ["--text", "structure"], ["--input", "structure"], ["--drop", "duplicates.exact"]]
 )
@@ -117,11 +118,13 @@ def test_codes_that_differ_in_case_stay_whatever_their_role(tmp_path, options):
     assert "kept 39 rows" in done.stderr and "'structure'" in done.stderr
 
 
+@pytest.mark.slow
 def test_no_warning_is_given_for_unequal_duplicates_that_were_dropped_on_request(tmp_path):
     changes, done = clean(tmp_path, {"train": calls()}, "--drop", "duplicates.near", suffix=".jsonl")
     assert len(changes) == 7 and "kept" not in done.stderr
 
 
+@pytest.mark.slow
 def test_a_kept_split_costs_train_no_string_that_only_looks_like_its_number(tmp_path):
     def releases(minor):
         return [{"package": f"package number {number}", "release": f"{number}.{minor}"} for number in range(60)]
@@ -131,6 +134,7 @@ def test_a_kept_split_costs_train_no_string_that_only_looks_like_its_number(tmp_
     assert [(line["split"], line["row"]) for line in changes] == [("train", "7")]
 
 
+@pytest.mark.slow
 def test_numbers_that_two_files_spell_differently_still_end_in_one_split(tmp_path):
     random = Random(1)
     train = [{"width": random.randrange(10**6), "depth": random.randrange(10**6)} for _ in range(200)]
@@ -149,6 +153,7 @@ def capitals(rows):
     return [row | {"query": row["query"].upper()} for row in rows]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("divides", [True, False])
 def test_rows_that_only_the_checks_call_equal_end_in_one_split(tmp_path, divides):
     rows = list({row["query"]: row for row in queries()}.values())
@@ -167,6 +172,7 @@ def test_rows_that_only_the_checks_call_equal_end_in_one_split(tmp_path, divides
     assert len(written) > 1 and sum(len(set(own)) for own in written) == len(rows)
 
 
+@pytest.mark.slow
 def test_a_table_of_genotypes_is_divided_although_the_checks_call_all_its_rows_equal(tmp_path):
     save(
         [dict(zip("vwxyz", row, strict=True)) for row in product(["AA", "Aa", "aa"], repeat=5)], tmp_path / "genes.csv"
@@ -181,6 +187,7 @@ def test_a_table_of_genotypes_is_divided_although_the_checks_call_all_its_rows_e
     assert "train 193, validation 25, test 25; 0 rows dropped" in done.stdout
 
 
+@pytest.mark.slow
 def test_copies_of_a_kept_split_that_differ_as_stored_go_only_on_request(tmp_path):
     rows = list({row["query"]: row for row in queries()}.values())
     splits = {"train": rows[:140], "test": rows[140:] + capitals(rows[:20])}
@@ -192,6 +199,7 @@ def test_copies_of_a_kept_split_that_differ_as_stored_go_only_on_request(tmp_pat
     assert [line["split"] for line in changes] == ["train"] * 20 and "kept 20 rows" not in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options, dropped, is_noted", [([], 30, True), (["--id", "image_id"], 30, False), (["--id", "none"], 0, False)]
 )
@@ -211,6 +219,7 @@ def calls():
     return [*rows, rows[0], *(row | {"tools": [{"name": "other"}]} for row in rows[1:7])]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options, dropped", [([], 1), (["--input", "question", "--target", "answer"], 7), (["--ignore", "tools"], 7)]
 )
@@ -219,6 +228,7 @@ def test_only_the_user_can_rule_a_column_out(tmp_path, options, dropped):
     assert len(changes) == dropped
 
 
+@pytest.mark.slow
 def test_a_repair_that_keeps_some_duplicates_only_promises_to_reduce_them(tmp_path):
     save(calls(), tmp_path / "calls.jsonl")
     assert [
@@ -233,6 +243,7 @@ def test_a_key_that_only_one_row_has_does_not_tell_the_others_apart(tmp_path):
     assert [(line["row"], line["kept_row"]) for line in changes] == [("20", "0")]
 
 
+@pytest.mark.slow
 def test_rows_with_two_labels_stay_although_test_has_no_labels(tmp_path):
     random = Random(1)
     train = [{"text": sentence(random), "label": "a"} for _ in range(30)]
@@ -279,6 +290,7 @@ def samples(random, count, genes=5):
 EXACT = ["--checks", "duplicates.exact,leakage.exact_overlap,labels.conflicts"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("genes", [5, 1500])
 def test_chance_does_not_excuse_rows_with_the_same_guessed_identifier(tmp_path, genes):
     random = Random(genes)
@@ -294,6 +306,7 @@ def test_chance_does_not_excuse_rows_with_the_same_guessed_identifier(tmp_path, 
     assert by_id(measure(tmp_path / "clean", *EXACT))["leakage.exact_overlap"]["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_only_the_repeated_records_are_reported_among_matches_by_chance(tmp_path):
     random = Random(1)
     train = samples(random, 1200)
@@ -309,6 +322,7 @@ def test_only_the_repeated_records_are_reported_among_matches_by_chance(tmp_path
     assert len((tmp_path / "rows/leakage.exact_overlap.csv").read_text().splitlines()) == 1 + 2 * 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [str, "S{:05}".format])
 def test_splits_that_each_number_their_rows_match_only_by_chance(tmp_path, name):
     random = Random(1)
@@ -348,6 +362,7 @@ REPEATS = "problem: duplicates.rows, splits: [train]"
 LEAK = "problem: leakage.copies, splits: [test, train], size: 5"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "entries, options, dropped",
     [
@@ -364,6 +379,7 @@ def test_the_rows_of_an_accepted_problem_stay(tmp_path, entries, options, droppe
     assert [line["split"] for line in changes] == [split for split, count in dropped.items() for _ in range(count)]
 
 
+@pytest.mark.slow
 def test_an_accepted_group_leak_moves_no_rows_but_copies_still_go(tmp_path):
     splits = {
         name: [row | {"author": sum(row["text"].encode()) % 12} for row in rows] for name, rows in tickets().items()

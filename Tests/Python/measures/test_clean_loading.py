@@ -76,6 +76,7 @@ REWRITTEN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dialect", COPIED)
 def test_records_are_copied_if_the_card_can_describe_them(tmp_path, dialect):
     content, rows = COPIED[dialect]
@@ -94,6 +95,7 @@ def test_other_records_become_standard_csv_with_a_warning(tmp_path, dialect):
     assert load(tmp_path) == {"train": rows}
 
 
+@pytest.mark.slow
 def test_an_ordinary_csv_file_needs_no_card(tmp_path):
     rows = [row | {"count": number, "share": number / 4} for number, row in enumerate(ROWS)]
     assert not clean(tmp_path, {"train.csv": table(rows)})
@@ -101,6 +103,7 @@ def test_an_ordinary_csv_file_needs_no_card(tmp_path):
     assert load(tmp_path) == {"train": rows}
 
 
+@pytest.mark.slow
 def test_splits_with_different_quoting_are_written_anew(tmp_path):
     train = [row | {"text": '"' + row["text"]} for row in ROWS[:20]]
     test = ending_in("\nand more")[20:]
@@ -123,6 +126,7 @@ COLUMNS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(8, 100)))
 def test_awkward_values_are_loaded_in_any_dialect(tmp_path, seed):
     chance = Random(seed)
@@ -142,6 +146,7 @@ YAML_NAMES = ["no", "true", "False", "y", "1.10", "null", "~", "1:30", "2024-01-
               "two\n---\nlines", "😀 é", "a\x01\x7f\x85\u2028\ufeffb", "long name " * 20 + "ends"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["train.csv", "train.jsonl"])
 def test_column_names_stay_text_in_the_card(tmp_path, name):
     # The card declares types for codes and for keys that only a later split has, and missing values for the word None.
@@ -159,12 +164,14 @@ def test_column_names_stay_text_in_the_card(tmp_path, name):
     assert load(tmp_path) == {"train": train, "test": rows[20:]}
 
 
+@pytest.mark.slow
 def test_types_hold_beyond_the_first_block_of_rows(tmp_path):
     rows = [{"part": str(number), "price": number % 50} for number in range(10_000)] + [{"part": "A7", "price": 0.5}]
     clean(tmp_path, {"train.csv": table(rows)}, "--id", "none")
     assert load(tmp_path) == {"train": rows}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_codes", [False, True])
 def test_a_split_without_labels_is_loaded(tmp_path, has_codes):
     rows = [row | {"zip": f"0{number}" if has_codes else number} for number, row in enumerate(ROWS)]
@@ -174,6 +181,7 @@ def test_a_split_without_labels_is_loaded(tmp_path, has_codes):
     assert load(tmp_path) == {"train": rows[:20], "test": [row | {"label": None} for row in test]}
 
 
+@pytest.mark.slow
 def test_nan_and_trailing_commas_become_standard_json(tmp_path):
     rows = [row | {"note": 'NaN, ]"' if number % 3 else None} for number, row in enumerate(ROWS)]
     text = json_lines(*rows).replace("null", "NaN").replace("}\n", ",},\n")
@@ -181,6 +189,7 @@ def test_nan_and_trailing_commas_become_standard_json(tmp_path):
     assert load(tmp_path) == {"train": rows}
 
 
+@pytest.mark.slow
 def test_json_keys_and_fractions_that_only_a_later_split_has_are_loaded(tmp_path):
     train = [row | {"score": 1} for row in ROWS[:20]]
     test = [row | {"score": 0.5, "note": "checked"} for row in ROWS[20:]]
@@ -188,6 +197,7 @@ def test_json_keys_and_fractions_that_only_a_later_split_has_are_loaded(tmp_path
     assert load(tmp_path) == {"train": [row | {"note": None} for row in train], "test": test}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [[], ["--clean-format", "standard"]])
 def test_splits_with_other_nested_columns_load(tmp_path, options):
     train = [row | {"turns": [{"role": "user", "1, 2": [0.5, 1.0]}]} for row in ROWS[:20]]

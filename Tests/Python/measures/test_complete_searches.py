@@ -45,6 +45,13 @@ def test_every_search_has_a_case():
     assert searches() == set(CASES)
 
 
+@pytest.mark.slow_variants(
+    "leakage.near_overlap-quick", "leakage.neighbours-quick", "leakage.semantic-quick",
+    "leakage.exact_overlap-quick", "leakage.ngram-quick", "leakage.reference-quick", "leakage.parts-quick",
+    "leakage.interactions-quick", "leakage.group-quick", "leakage.index-quick", "leakage.time-quick",
+    "leakage.windows-quick", "leakage.oversampling-quick", "leakage.test_labels-quick", "leakage.pictures-quick",
+    "leakage.audio-quick",
+)
 @pytest.mark.parametrize("size", ["quick", pytest.param("large", marks=pytest.mark.slow(release=True))])
 @pytest.mark.parametrize("check", CASES)
 def test_a_fault_in_the_last_rows_is_found_or_the_headline_names_the_limit(tmp_path, check, size):
@@ -53,6 +60,7 @@ def test_a_fault_in_the_last_rows_is_found_or_the_headline_names_the_limit(tmp_p
     assert is_found or has_gap and size == "large"
 
 
+@pytest.mark.slow
 def test_a_lowered_limit_is_named_in_the_headline_and_thorough_lifts_it(tmp_path):
     declared = yaml.safe_load(run("--print-thresholds").stdout)
     limits = [(check, name) for check, names in declared.items() for name in names if name.startswith("max_")]

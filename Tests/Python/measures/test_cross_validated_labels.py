@@ -41,6 +41,7 @@ def assert_corrects(found, given, truth):
     assert found["verdict"] == "warn"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("table", "model"), [
     (CLEAN, "words"), (readings(), "columns"), (readings(classes=4), "columns"),
     (readings().assign(text=tickets(telling=0).text), "columns"), (CLEAN.assign(noise=readings().noise), "words"),

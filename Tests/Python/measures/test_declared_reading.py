@@ -30,6 +30,7 @@ def test_no_row_escapes_the_rules(tmp_path, ending, failed):
     assert list(outcome("--settings", settings, "--checks", "rules", "--fail-on", "rules")[1]) == failed
 
 
+@pytest.mark.slow
 def test_init_accepts_a_title_but_no_later_error_message(tmp_path):
     write_folder(tmp_path, {"a.csv": "Stock in May\n" + TABLE})
     init("a.csv", cwd=tmp_path)
@@ -40,11 +41,13 @@ def test_init_accepts_a_title_but_no_later_error_message(tmp_path):
     assert "line 43" in init("a.csv", "--force", cwd=tmp_path).stdout
 
 
+@pytest.mark.slow
 def test_an_extra_cell_does_not_shift_the_columns(tmp_path):
     write_folder(tmp_path, {"a.csv": "side,price\n" + "".join(f"{'ab'[n % 2]},{n},0\n" for n in range(20))})
     assert "3 fields where the header has 2" in run(tmp_path / "a.csv", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind, cells, expected", [
     ("int", [1, "2", 3.0, None, "x"], [1, 4]), ("bool", [0, 1, True, "true"], [3]),
     ("str", ["a", ["a"], "[1]", 7, {"a": 1}], [1, 3, 4]), ("text", ["a", ["a"]], []),
@@ -55,6 +58,7 @@ def test_each_json_cell_has_its_own_type(tmp_path, kind, cells, expected):
     assert broken_rows(tmp_path / "a.jsonl", kind) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind, cells, expected", [
     ("number", pyarrow.array(["1.5", None]), [0]), ("number", pyarrow.array(["1.5"]).dictionary_encode(), [0]),
     ("number", pyarrow.array([decimal.Decimal("1.5")]), []), ("int", pyarrow.array([7], "uint64"), []),
@@ -65,6 +69,7 @@ def test_strings_in_parquet_are_no_numbers(tmp_path, kind, cells, expected):
     assert broken_rows(tmp_path / "a.parquet", kind) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rules, cells, expected", [
     ("float", ["3 kg", *range(150)], [0]), ("float", [f"{n} kg" for n in range(30)], []),
     ("date", ["31/01/2026", "2026-02-01", "2026-02-02"], [0]), ("date", ["31/01/2026", "1/2/2026"], []),
@@ -77,6 +82,7 @@ def test_cells_of_a_text_file(tmp_path, rules, cells, expected):
     assert broken_rows(tmp_path / "a.csv", rules) == expected
 
 
+@pytest.mark.slow
 def test_a_declared_string_is_not_rewritten(tmp_path):
     write_folder(tmp_path, {"a.csv": "code,n\n" + "".join(f'"{n},500",1\n' for n in range(1, 21))})
     settings = settings_file(tmp_path, {"columns": {"code": "string"}})
@@ -84,6 +90,7 @@ def test_a_declared_string_is_not_rewritten(tmp_path):
     assert measure(tmp_path, "--checks", "none", "--settings", settings)["reading"]["rewritten"] == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sql, remedy", [
     ("0 <= a <= 9", "AND"), ("a = b = 1", "AND"), ("(0 < abs(a) < 9) OR b", "AND"), ("a = 1 | b > 2", "AND or OR"),
     ("a > 2026-01-01", "'2026-01-31'"), ("a BETWEEN '1/2/2026' AND b", "'2026-01-31'"), ("a != null", "IS NOT NULL"),
@@ -94,6 +101,7 @@ def test_a_misleading_expression_is_refused(tmp_path, sql, remedy):
     assert "rules[0].sql" in error and remedy in error
 
 
+@pytest.mark.slow
 def test_similar_expressions_that_are_sound_hold(tmp_path):
     sound = [
         "(a > 0) & (b > 0)", "a > 0 = b > 0", "a & 1 = 1", "a BETWEEN 0 AND 9", "a <> '0 < a < 2026-01-01'",

@@ -41,6 +41,7 @@ def test_an_observation_has_one_line_and_passes(dearer, tmp_path):
     assert f"--fail-on fail,{problem['id']}" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [
     ["--fail-on", "fail,drift.splits"], ["--fail-on", "drift.columns"], ["--fail-on", "fail,drift:fail"],
     ["--checks", "drift.splits"],
@@ -50,6 +51,7 @@ def test_naming_an_observation_promotes_it(dearer, options):
     assert text.startswith("Do not train on this yet.") and "FAIL " in text
 
 
+@pytest.mark.slow
 def test_a_run_that_an_observation_stops_says_which(dearer):
     done = run(dearer, "--fail-on", "warn", expect=(1,))
     assert "--fail-on stops the run at the observation drift." in done.stdout.splitlines()[0]
@@ -57,6 +59,7 @@ def test_a_run_that_an_observation_stops_says_which(dearer):
     assert all(failure["observation"] for failure in measure(dearer, "--fail-on", "warn")["gate"]["failures"])
 
 
+@pytest.mark.slow
 def test_a_defect_and_an_observation_of_one_id_are_one_problem(tmp_path):
     test = orders(2, 300, first_id=1000)
     test = test.assign(price=test.price + 7, fee=test.fee * 100)
@@ -68,6 +71,7 @@ def test_a_defect_and_an_observation_of_one_id_are_one_problem(tmp_path):
     assert problem["tier"] == "defect" and "'price'" in problem["observation"]["text"]
 
 
+@pytest.mark.slow
 def test_copies_are_one_problem_with_a_line_for_each_pair_of_splits(tmp_path):
     train = texts(1, 300)
     data = dataset(tmp_path, train=train, validation=train[:4] + texts(2, 96), test=edited(train[10:19]) + texts(3, 91))
@@ -87,6 +91,7 @@ def test_copies_that_fail_are_a_defect_at_any_share(exact, altered, tier, passes
     assert (tiers(report), report["gate"]["passed"]) == ({"leakage.copies": tier}, passes)
 
 
+@pytest.mark.slow
 def test_edited_copies_that_only_warn_are_a_defect_from_one_percent(tmp_path):
     train = texts(1, 300)
     copies = [{"text": row["text"] + " Thanks."} for row in train[:2]]
@@ -95,6 +100,7 @@ def test_edited_copies_that_only_warn_are_a_defect_from_one_percent(tmp_path):
         assert (tiers(report), report["gate"]["passed"]) == ({"leakage.copies": tier}, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("split, count, tier", [
     ("train", 9, "defect"), ("train", 1, "observation"), ("test", 9, "observation"),
 ])
@@ -118,6 +124,7 @@ def test_dropping_a_problem_drops_the_rows_of_all_its_checks(tmp_path):
     assert report["gate"]["passed"] and [each["rows"] for each in report["inputs"]] == [300, 189]
 
 
+@pytest.mark.slow
 def test_a_shift_of_the_labels_is_stated_once(tmp_path):
     test = orders(2, 300, first_id=1000).query("churn == 1 or order_id % 20 == 0")
     data = write_splits(tmp_path / "data", train=orders(1, 600), test=test)
@@ -125,6 +132,7 @@ def test_a_shift_of_the_labels_is_stated_once(tmp_path):
     assert {"drift.labels", "splits.novel"} <= set(problem["checks"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change, check, subject", [
     (lambda test: test.assign(plan=test.plan.str[0]), "splits.novel", "'b'"),
     (lambda test: test.assign(churn=1), "stats.labels", "only one label, '1'"),
@@ -135,12 +143,14 @@ def test_a_recoded_column_and_a_single_label_are_defects(change, check, subject,
     assert problem["severity"] == "warn" and subject in problem["statement"]
 
 
+@pytest.mark.slow
 def test_a_new_category_beside_the_known_ones_is_an_observation(tmp_path):
     test = orders(2, 300, first_id=1000).replace({"plan": {"family": "student"}})
     report = measure(write_splits(tmp_path / "data", train=orders(1, 600), test=test))
     assert {each["tier"] for each in report["problems"] if "splits.novel" in each["checks"]} == {"observation"}
 
 
+@pytest.mark.slow
 def test_a_split_without_texts_leads_the_report(tmp_path):
     report = measure(dataset(tmp_path, train=texts(1, 100), test=[{"text": ""}] * 40))
     assert (report["problems"][0]["id"], report["verdict"]) == ("stats.text", "fail")

@@ -36,6 +36,7 @@ def test_a_subset_overrides_the_roles_and_may_lack_an_input(tmp_path):
     assert "'pasage' in any subset" in error
 
 
+@pytest.mark.slow
 def test_placeholders_name_the_subsets_and_keep_two_words_for_validation_apart(tmp_path):
     folder_of(
         tmp_path,
@@ -50,12 +51,14 @@ def test_placeholders_name_the_subsets_and_keep_two_words_for_validation_apart(t
     assert found == {name: {"train": 9, "dev": 3, "val": 2} for name in ("de/13", "de/421", "fr/13", "fr/421")}
 
 
+@pytest.mark.slow
 def test_a_file_with_fewer_placeholders_belongs_to_every_subset(tmp_path):
     folder_of(tmp_path, {"train-1.csv": texts(0, 8), "train-2.csv": texts(0, 9), "test.csv": texts(50, 4)})
     found = read(*described(tmp_path, 'train: "train-{variant}.csv"\ntest: test.csv\n'))
     assert found == {"1": {"train": 8, "test": 4}, "2": {"train": 9, "test": 4}}
 
 
+@pytest.mark.slow
 def test_a_renamed_column_is_compared_and_a_missing_input_is_not(tmp_path):
     train = [row | {"system": "You help."} for row in texts(0, 40, "user", "assistant")]
     held_out = [{"prompt": row["user"]} for row in train[:7] + texts(100, 13, "user")]
@@ -81,6 +84,7 @@ def test_a_join_by_id_does_not_depend_on_the_order_of_rows(tmp_path):
         assert said in error and "line 2: join" in error
 
 
+@pytest.mark.slow
 def test_a_join_without_a_key_goes_line_by_line(tmp_path):
     def lines(rows, column):
         return "".join(row[column] + "\n" for row in rows)
@@ -112,6 +116,7 @@ def test_a_file_that_no_line_covers_fails_until_it_is_skipped(tmp_path):
     assert not outcome(*described(tmp_path, settings + 'skip: "*/extra.csv"\n'), *QUICK)[1]
 
 
+@pytest.mark.slow
 def test_a_subset_overrides_its_files_and_rules(tmp_path):
     folder_of(shops(tmp_path), {"florist/fixed.csv": texts(7000, 5)})
     settings = (
@@ -147,11 +152,13 @@ def test_a_mistake_is_named_with_its_line(tmp_path, line, said):
     assert "quorum.yaml: line 3" in error and said in error
 
 
+@pytest.mark.slow
 def test_a_subset_cannot_be_named_after_a_folder_above(tmp_path):
     folder_of(tmp_path, {"a...csv": texts(0, 5), "ab.csv": texts(10, 5)})
     assert "cannot have this name" in run(*described(tmp_path, 'data: "a{subset}.csv"\n'), expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_the_name_of_a_file_can_be_the_label_of_its_lines(tmp_path):
     labels = {f"Well, {n} is all that I can say about it": "pos" if n < 30 else "neg" for n in range(70)}
     files = {f"{name}.txt": "".join(f"{text}\n" for text in labels if labels[text] == name) for name in ("pos", "neg")}

@@ -70,6 +70,7 @@ def named_sets(folder, split, rows):
     save(rows, folder / ("Notes-TrainingSet.csv" if split == "train" else "Notes-TestSet-2023.csv"))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("layout", [
     plain_tables, parallel_files, parallel_languages, conll, folders_of_texts, folders_of_pictures,
     pictures_with_metadata, two_formats, masked_copies, named_sets,

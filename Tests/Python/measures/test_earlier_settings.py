@@ -39,11 +39,13 @@ def follow(problem: dict, settings: Path) -> None:
     settings.write_text("\n".join(lines))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", [name for name in FILES if name not in OUTDATED])
 def test_earlier_settings_pass(name):
     run("--settings", FIXTURES / name, expect=(0,))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OUTDATED)
 def test_outdated_settings_pass_after_the_change_that_the_report_names(name, tmp_path):
     settings = copied(name, tmp_path)
@@ -53,6 +55,7 @@ def test_outdated_settings_pass_after_the_change_that_the_report_names(name, tmp
     run("--settings", settings, expect=(0,))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name, file, old, new, advice", [
     ("blank-labels/1.1.0.yaml", "train.jsonl", '"keep"', '""', "change the rule in line 16 of the settings"),
     ("ids-as-strings/1.1.0.yaml", "train.jsonl", '"1000"', '"lost"', "change the rule in line 16 of the settings"),
@@ -66,6 +69,7 @@ def test_a_fault_of_the_data_is_not_blamed_on_the_release(name, file, old, new, 
     assert advice in problem["advice"] and "1.1.0" not in problem["advice"]
 
 
+@pytest.mark.slow
 def test_only_a_file_without_a_version_can_be_from_an_earlier_release(tmp_path):
     settings = copied("blank-labels/1.1.0.yaml", tmp_path)
     assert "in 1.1.0" in failures(settings)[0]["advice"]
@@ -74,6 +78,7 @@ def test_only_a_file_without_a_version_can_be_from_an_earlier_release(tmp_path):
     assert "remove 'required: true' from line 16" in problem["advice"] and "1.1.0" not in problem["advice"]
 
 
+@pytest.mark.slow
 def test_init_writes_a_version_and_a_later_one_is_refused(tmp_path):
     text = init(FIXTURES / "orders/data", "--out", "-", cwd=tmp_path).stdout
     assert re.search(r"(?m)^version: 1\b", text)

@@ -74,6 +74,7 @@ def test_a_leak_of_edited_texts_fails_at_any_size(size, tmp_path):
     assert (positions(rows, "test"), positions(rows, "train")) == (set(range(30)), set(range(size, size + 30)))
 
 
+@pytest.mark.slow_variants("30000-8-2")
 @pytest.mark.parametrize("columns, changed", [(4, 1), (8, 2), (16, 3)])
 @pytest.mark.parametrize("size", [1000, LARGE])
 def test_a_leak_of_edited_table_rows_fails_at_any_size(size, columns, changed, tmp_path):
@@ -85,6 +86,7 @@ def test_a_leak_of_edited_table_rows_fails_at_any_size(size, columns, changed, t
     assert len(positions(rows, "test")) < 60
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [1000, LARGE])
 def test_noise_on_every_number_hides_no_leak(size, tmp_path):
     test = measurements(1, 1000, 10)
@@ -95,6 +97,7 @@ def test_noise_on_every_number_hides_no_leak(size, tmp_path):
     assert check["verdict"] == "fail" and len(positions(rows, "test") & set(range(40))) >= 30
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("letters", [HAN, THAI], ids=["han", "thai"])
 def test_scripts_without_spaces(letters, tmp_path):
     random, script = Random(2), {"vocabulary": letters, "gap": ""}
@@ -104,6 +107,7 @@ def test_scripts_without_spaces(letters, tmp_path):
     assert (check["verdict"], positions(rows, "test")) == ("fail", set(range(20)))
 
 
+@pytest.mark.slow
 def test_a_system_prompt_makes_no_twins_and_hides_none(tmp_path):
     random = Random(3)
     system, prompts = sentences(random, 1, 80, 80)[0], sentences(random, 1300)
@@ -155,6 +159,7 @@ def templated(random, count):
     ]
 
 
+@pytest.mark.slow
 def test_templated_texts_pass_and_the_report_shows_their_twins(tmp_path):
     random = Random(6)
     data = write_splits(tmp_path / "data", train=texts(templated(random, 20_000)), test=texts(templated(random, 500)))
@@ -166,6 +171,7 @@ def test_templated_texts_pass_and_the_report_shows_their_twins(tmp_path):
     assert sentence in measure(data, "--checks", LEAKS)["notes"][-1]
 
 
+@pytest.mark.slow
 def test_rows_outside_the_guarantee_are_counted_in_the_default_report(tmp_path):
     random = Random(7)
     test = sentences(random, 200) + sentences(random, 12, 2, 2)
@@ -173,6 +179,7 @@ def test_rows_outside_the_guarantee_are_counted_in_the_default_report(tmp_path):
     assert "edited copies may be missed for 12 of 212 test rows" in said(data)
 
 
+@pytest.mark.slow
 def test_exact_duplicates_in_train_excuse_no_leak(tmp_path):
     data = leaking_texts(tmp_path, 2000)
     train = pandas.read_csv(data / "train.csv")
@@ -181,6 +188,7 @@ def test_exact_duplicates_in_train_excuse_no_leak(tmp_path):
     assert (check["verdict"], len(positions(rows, "test")), len(positions(rows, "train"))) == ("fail", 30, 180)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "share, length, leaked, verdict", [(0.12, 20, 30, "warn"), (0.12, 20, 80, "fail"), (0.02, 50, 30, "fail")]
 )
@@ -193,6 +201,7 @@ def test_edited_duplicates_in_train_excuse_no_leak(share, length, leaked, verdic
     assert "but only because train is full of such twins itself" in check["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaked, verdict", [(30, "warn"), (80, "fail")])
 def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
     """Many rows also have a twin by chance, which differs in three of the 16 cells."""
@@ -206,6 +215,7 @@ def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
     assert check["examples"][0]["text"].startswith("gauge_")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["texts", "table"])
 def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, tmp_path):
     random = Random(14)
@@ -222,6 +232,7 @@ def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, t
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fillers", [40, 80, 160])
 def test_a_template_does_not_fail_where_chance_leaves_single_twins(fillers, tmp_path):
     random = Random(15)
@@ -230,6 +241,7 @@ def test_a_template_does_not_fail_where_chance_leaves_single_twins(fillers, tmp_
     assert result(write_splits(tmp_path / "data", train=rows[500:], test=rows[:500]))["verdict"] != "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (30, "fail")])
 def test_the_columns_beside_a_text_are_searched_too(leaked, verdict, tmp_path):
     test = measurements(1, 500)
@@ -238,6 +250,7 @@ def test_the_columns_beside_a_text_are_searched_too(leaked, verdict, tmp_path):
     assert result(write_splits(tmp_path / "data", **commented))["verdict"] == verdict
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [3000, 10_000, 30_000])
 def test_a_dense_table_passes_however_many_rows_have_a_twin_by_chance(size, tmp_path):
     """Five columns follow from one size, as the weight, the price and the dimensions of a stone do."""
@@ -249,6 +262,7 @@ def test_a_dense_table_passes_however_many_rows_have_a_twin_by_chance(size, tmp_
     assert [check["verdict"] for check in measure(data, "--checks", f"{LEAKS},{DUPLICATES}")["checks"]] == ["pass"] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_train, in_test, rows", [(7, 5, 0), (10, 1, 1), (5, 5, 5)])
 def test_an_instruction_that_chance_divides_is_no_shared_passage(in_train, in_test, rows, tmp_path):
     random = Random(18)
@@ -261,6 +275,7 @@ def test_an_instruction_that_chance_divides_is_no_shared_passage(in_train, in_te
     assert next(pair["rows"] for pair in pairs if pair["from"] == "test") == rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (40, "fail")])
 @pytest.mark.parametrize("crowd", ["narrow", "missing"])
 def test_a_test_split_with_another_mix_of_rows_is_no_leak_and_hides_none(crowd, leaked, verdict, tmp_path):
@@ -279,6 +294,7 @@ def test_a_test_split_with_another_mix_of_rows_is_no_leak_and_hides_none(crowd, 
     assert result(write_splits(tmp_path / "data", train=train, test=test))["verdict"] == verdict
 
 
+@pytest.mark.slow
 def test_a_small_test_split_is_searched(tmp_path):
     random = Random(16)
     test = sentences(random, 12)
@@ -286,6 +302,7 @@ def test_a_small_test_split_is_searched(tmp_path):
     assert result(write_splits(tmp_path / "data", train=texts(train), test=texts(test)))["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_a_leak_under_one_percent_warns_unless_the_user_has_set_that_share(tmp_path):
     random = Random(9)
     test = sentences(random, 5000)
@@ -296,6 +313,7 @@ def test_a_leak_under_one_percent_warns_unless_the_user_has_set_that_share(tmp_p
     assert result(data, LEAKS, "--thresholds", tmp_path / "limits.yaml")["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_the_printed_repair_removes_every_copy(tmp_path):
     """One test row has more copies than the search keeps neighbours."""
     random = Random(10)
@@ -313,12 +331,14 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
     assert list(pandas.read_csv(cleaned / "test.csv")["text"]) == test
 
 
+@pytest.mark.slow
 def test_the_warning_about_altered_copies_spells_its_options_for_python(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_SURFACE", "python")
     said = clean(leaking_texts(tmp_path, 2000), "--out", tmp_path / "out")
     assert f"add drop='{LEAKS}', and join_similar=True for" in said
 
 
+@pytest.mark.slow
 def test_plain_cleaning_keeps_altered_copies_and_counts_them(tmp_path):
     data = leaking_texts(tmp_path, 2000)
     assert f"altered copies remain across the splits, for 30 held-out rows; to drop them, add --drop {LEAKS}" in clean(
@@ -336,6 +356,7 @@ def test_plain_cleaning_keeps_altered_copies_and_counts_them(tmp_path):
     assert len(pandas.read_csv(tmp_path / "dropped/data.csv")) == 3000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["texts", "table"])
 def test_edited_duplicates_only_warn(kind, tmp_path):
     random = Random(11)
@@ -372,12 +393,14 @@ def test_a_twin_with_another_label_or_target_is_not_dropped(tmp_path):
         assert list(pandas.read_csv(tmp_path / name / "changes.csv")["row"]) == list(range(300, 310))
 
 
+@pytest.mark.slow
 def test_rows_of_a_template_or_of_few_values_are_no_duplicates(tmp_path):
     survey = pandas.DataFrame(numpy.random.default_rng(1).integers(1, 6, (5000, 9))).add_prefix("question_")
     for name, table in {"templated": texts(templated(Random(12), 20_000)), "survey": survey}.items():
         assert result(write_splits(tmp_path / name, train=table), DUPLICATES)["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_a_search_beyond_its_limit_says_so_and_calls_no_leak_small(tmp_path):
     data = leaking_texts(tmp_path, 2000, leaked=200)
     (tmp_path / "limits.yaml").write_text("leakage.neighbours: {max_comparisons: 300000000}")
@@ -393,6 +416,7 @@ def test_a_search_beyond_its_limit_says_so_and_calls_no_leak_small(tmp_path):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["texts", "table"])
 def test_threads_row_order_and_parts_change_nothing(kind, tmp_path):
     random = Random(13)

@@ -82,10 +82,12 @@ def reading_only_the_start(request):
     return embeddings_response(SimpleNamespace(json={"input": texts}))
 
 
+@pytest.mark.slow
 def test_a_model_without_pytorch_weights_is_named_as_such(data, stand_in):
     assert "no PyTorch weights" in run(data, *CHECK, "--embed", "onnx", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_long_instructions_hide_no_rewordings(data):
     ROWS.assign(text="Answer in one word. " * 20 + "Question: " + ROWS.text).to_csv(data, index=False)
     with ModelServer(reading_only_the_start) as server:
@@ -94,6 +96,7 @@ def test_long_instructions_hide_no_rewordings(data):
     assert (check["verdict"], len(check["examples"])) == ("warn", len(PLANTED))
 
 
+@pytest.mark.slow
 def test_texts_that_are_cut_off_before_they_differ_do_not_pass(data):
     passages = [f"{text} " * 4 for text in ROWS.text[[2, 5]]]
     questions = [passage + text for passage in passages for text in ROWS.text[4:7]]
@@ -121,6 +124,7 @@ def test_each_text_is_sent_once_and_never_stored(served, server, data, cache, mo
     assert not any(text.encode() in file.read_bytes() for text in [*ROWS.text, "sesame"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("status, message", [
     (400, "the input length exceeds the context length"),
     (500, "input (702 tokens) is too large to process. increase the physical batch size"),
@@ -139,6 +143,7 @@ def test_a_server_with_tight_limits(served, server, data, status, message):
     assert max(sent(server), key=len) == "語" * 2666
 
 
+@pytest.mark.slow
 def test_a_killed_run_continues(served, server):
     server.faults = [None, None, "slow"]
     with subprocess.Popen([quorum_binary(), "measure", *served, "--progress"], stderr=subprocess.PIPE) as process:
@@ -150,6 +155,7 @@ def test_a_killed_run_continues(served, server):
     assert pairs(measure(*served)) == PLANTED
 
 
+@pytest.mark.slow
 def test_runs_share_the_cache_and_survive_its_damage(served, cache):
     with ThreadPoolExecutor() as pool:
         assert list(pool.map(lambda _: run(*served).stderr, range(4))) == [""] * 4
@@ -159,6 +165,7 @@ def test_runs_share_the_cache_and_survive_its_damage(served, cache):
     assert pairs(measure(*served)) == PLANTED
 
 
+@pytest.mark.slow
 def test_another_model_behind_the_same_name_is_not_mixed_with_the_first(served, server, data):
     def respond(request):
         items = embeddings_response(request)["data"]
@@ -171,6 +178,7 @@ def test_another_model_behind_the_same_name_is_not_mixed_with_the_first(served, 
     assert pairs(measure(*served)) == PLANTED and len(sent(server)) == 61
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("response, message", [
     ((401, {}), "did not accept the key"),
     ((400, {"error": "this model cannot embed"}), "this model cannot embed"),
@@ -182,6 +190,7 @@ def test_a_failing_server_ends_the_run(served, server, response, message):
     assert message in run(*served, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_a_folder_runs_again_only_when_it_has_changed(data, stand_in, tmp_path):
     (weights := tmp_path / "model/pooling/weights").parent.mkdir(parents=True)
     for content in "ab":
@@ -189,6 +198,7 @@ def test_a_folder_runs_again_only_when_it_has_changed(data, stand_in, tmp_path):
         assert ["started" in run(data, *CHECK, "--embed", tmp_path / "model").stderr for _ in range(2)] == [True, False]
 
 
+@pytest.mark.slow
 def test_the_child_ends_with_its_parent(data, stand_in):
     with subprocess.Popen([quorum_binary(), "measure", data, "--embed", "slow"], stderr=subprocess.PIPE) as process:
         assert process.stderr.readline() == b"started\n"
@@ -197,12 +207,14 @@ def test_the_child_ends_with_its_parent(data, stand_in):
         process.communicate(timeout=PATIENCE_SECONDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "model, message", [("unknown", "no such repository"), ("dying", "ended early"), ("./none", "neither a folder")])
 def test_a_failing_model_ends_the_run(data, stand_in, model, message):
     assert message in run(data, "--embed", model, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_a_missing_runtime_is_not_taken_from_the_working_directory(data, tmp_path, monkeypatch):
     venv.create(tmp_path / "bare", symlinks=True)
     (tmp_path / "sentence_transformers.py").write_text(RUNTIME)
@@ -212,6 +224,7 @@ def test_a_missing_runtime_is_not_taken_from_the_working_directory(data, tmp_pat
     assert "bare/bin/python -m pip install 'quorum-data[models]'" in result.stderr
 
 
+@pytest.mark.slow
 def test_a_real_model_finds_a_rewording(data):
     from huggingface_hub import hf_hub_download
 

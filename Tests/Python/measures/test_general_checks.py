@@ -19,6 +19,7 @@ DAMAGE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("phrase", DAMAGE)
 def test_damaged_targets_are_named(phrase, tmp_path):
     rows = completions(400)
@@ -29,6 +30,7 @@ def test_damaged_targets_are_named(phrase, tmp_path):
     assert problem["quotes"][0]["row"] in PLANTED
 
 
+@pytest.mark.slow
 def test_rows_beyond_the_sample_are_counted(tmp_path):
     rows = completions(6000)
     for row in rows[1::50]:
@@ -37,6 +39,7 @@ def test_rows_beyond_the_sample_are_counted(tmp_path):
     assert only_problem(data, "integrity.minority", range(1, 6000, 50), "--checks", "integrity")["rows"] == 120
 
 
+@pytest.mark.slow
 def test_an_answer_that_its_prompts_explain_is_no_damage(tmp_path):
     rows = completions(400)
     for row in PLANTED:
@@ -54,6 +57,7 @@ def test_each_turn_of_a_chat_is_read(spoil, tmp_path):
     only_problem(dataset(tmp_path, train=rows), "integrity.minority", PLANTED)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column, change", [("price", lambda cells: cells * 2.2), ("churn", lambda cells: 1 - cells)])
 def test_a_batch_is_found_with_its_edges(column, change, tmp_path):
     table = orders(1, 1500)
@@ -63,12 +67,14 @@ def test_a_batch_is_found_with_its_edges(column, change, tmp_path):
     assert f"'{column}'" in only_problem(data, "integrity.blocks", range(900, 1100), *options, slack=10)["statement"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["order_id", "churn", "price", "plan", "months"])
 def test_a_sorted_file_has_no_odd_batch(key, tmp_path):
     data = write_splits(tmp_path, train=orders(1, 1500).sort_values(key, kind="stable"))
     assert not problems(data, "--label", "churn", "--checks", "integrity.blocks")
 
 
+@pytest.mark.slow
 def test_a_file_in_order_gets_no_pass(tmp_path):
     data = write_splits(tmp_path, train=orders(1, 500)[["price", "fee"]].cumsum())
     check = by_id(measure(data, "--checks", "integrity"))["integrity.blocks"]
@@ -76,6 +82,7 @@ def test_a_file_in_order_gets_no_pass(tmp_path):
     assert "in some order" in check["summary"]
 
 
+@pytest.mark.slow
 def test_a_lowercased_split_is_one_problem(tmp_path):
     train, test = completions(300), completions(100, seed=1)
     assert not problems(dataset(tmp_path, train=train, test=test))
@@ -85,6 +92,7 @@ def test_a_lowercased_split_is_one_problem(tmp_path):
     assert [quote["text"].islower() for quote in problem["quotes"]] == [True, False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_any_mixture_of_characters_is_measured(seed, tmp_path):
     random = Random(seed)
@@ -98,6 +106,7 @@ def test_any_mixture_of_characters_is_measured(seed, tmp_path):
     assert measure(data, "--checks", "integrity.minority,integrity.blocks,drift.writing,stats.columns")["checks"]
 
 
+@pytest.mark.slow
 def test_accents_that_one_split_has_lost(tmp_path):
     rows = [{"prompt": row["prompt"].encode("ascii", "ignore").decode()} for row in completions(700)]
     train, test = rows[:400], rows[400:]

@@ -19,6 +19,7 @@ def verdict(data, shared, folder):
     return alarms["leakage.exact_overlap"]["verdict"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", range(3))
 def test_only_a_few_common_texts_are_excused(seed, tmp_path):
     random = Random(seed)
@@ -30,6 +31,7 @@ def test_only_a_few_common_texts_are_excused(seed, tmp_path):
     assert verdict(data, [random.choice(data.train)["text"]], tmp_path) == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shares_ids", [False, True])
 def test_copies_with_the_same_identifier_are_no_chance(tmp_path, shares_ids):
     random = numpy.random.default_rng(1)

@@ -43,6 +43,7 @@ def test_small_data_loads_the_heap_only_under_a_limit(is_limited, limit, tmp_pat
     assert (result.returncode, LIBRARY in result.stderr) == (0, is_limited)
 
 
+@pytest.mark.slow
 def test_data_of_unknown_size_loads_the_heap(tmp_path):
     pipe = tmp_path / "data.csv"
     os.mkfifo(pipe)
@@ -54,11 +55,13 @@ def test_data_of_unknown_size_loads_the_heap(tmp_path):
     assert process.returncode == 0
 
 
+@pytest.mark.slow
 def test_the_program_itself_replaces_nothing():
     symbols = subprocess.check_output(["nm", "--dynamic", "--defined-only", quorum_binary()], text=True)
     assert not {"malloc", "free", "read", "pread"} & set(symbols.split())
 
 
+@pytest.mark.slow
 def test_the_folder_may_contain_the_separators_of_ld_preload(limit, tmp_path):
     folder = tmp_path / "my tools:v1"
     # The wheel keeps its libraries in a folder beside that of the program.
@@ -70,6 +73,7 @@ def test_the_folder_may_contain_the_separators_of_ld_preload(limit, tmp_path):
     assert (result.returncode, result.stderr) == (0, "")
 
 
+@pytest.mark.slow
 def test_only_a_run_with_a_limit_needs_the_library(limit, tmp_path):
     program = install(tmp_path / "bin")
     assert measure(program, tmp_path).returncode == 0
@@ -89,6 +93,7 @@ __attribute__((destructor)) static void report(void) { fputs(getenv("LD_PRELOAD"
 """
 
 
+@pytest.mark.slow
 def test_the_users_own_preload_is_kept_and_children_inherit_only_that(limit, tmp_path):
     library = tmp_path / "user.so"
     subprocess.run(["clang", "-shared", "-fPIC", "-xc", "-", "-o", library], input=USER_LIBRARY, text=True, check=True)

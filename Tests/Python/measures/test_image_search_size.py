@@ -51,6 +51,7 @@ def scenes(count):
     return [scene(seed, SIZE) for seed in range(count)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [2100, pytest.param(21_000, marks=pytest.mark.slow(release=True))])
 def test_copies_of_the_last_of_many_images_are_found(tmp_path, count):
     train = scenes(count)

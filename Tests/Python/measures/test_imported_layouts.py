@@ -25,6 +25,7 @@ def assert_only_copies_fail(options, copied):
     assert failures(measure(*options, *CHECKS)) == (["leakage.exact_overlap"] if copied else []), copied
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", [*CHAT_LAYOUTS, "named speakers"])
 def test_chats(name, tmp_path):
     layout = CHAT_LAYOUTS.get(name, with_keys("speaker", "text", ("A", "B")))
@@ -34,6 +35,7 @@ def test_chats(name, tmp_path):
             assert_only_copies_fail(split_options(tmp_path, train + test[:copied], test, suffix), copied)
 
 
+@pytest.mark.slow
 def test_a_chat_that_was_converted_to_another_layout_is_still_a_copy(tmp_path):
     train, test = exchanges(1)
     train = [{"messages": CHAT_LAYOUTS["sharegpt"](*texts)} for texts in train + test[:1]]
@@ -74,6 +76,7 @@ FILES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_files_of_other_tools(name, tmp_path):
     train, test = ([text for text, _ in split] for split in exchanges(name))

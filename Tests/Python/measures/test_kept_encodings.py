@@ -39,6 +39,7 @@ def test_dictionaries(tmp_path):
     assert report(tmp_path, tables, "--checks", CHECKS) == plain
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [pyarrow.date32(), pyarrow.timestamp("ms"), pyarrow.timestamp("ns", "UTC")], ids=str)
 def test_times(kind, tmp_path):
     chance = random.Random(3)
@@ -51,6 +52,7 @@ def test_times(kind, tmp_path):
     assert snapshot(times) == snapshot(times.cast(pyarrow.string()))
 
 
+@pytest.mark.slow
 def test_a_baseline_is_the_same_with_and_without_profiles(tmp_path):
     chance = random.Random(4)
     ends = [float("inf"), -float("inf"), None, 0.0, -0.0]

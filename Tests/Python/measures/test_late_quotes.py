@@ -55,6 +55,7 @@ def cells(folder, content: bytes, name: str = "data.tsv") -> list[list[str]]:
     return [list(row.values()) for row in pyarrow.parquet.read_table(folder / "cells/data.parquet").to_pylist()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(3, 60)))
 @pytest.mark.parametrize(("name", "separator"), [("data.tsv", "\t"), ("data.csv", "|"), ("data.csv", ",")])
 def test_files_of_the_csv_module_are_read_whole_wherever_the_first_quote_is(tmp_path, name, separator, seed):
@@ -103,6 +104,7 @@ def test_imports_find_late_quotes(site, late_line_breaks):
     assert len(rows) == 10
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("length", [2000, SAMPLE + 50_000])
 @pytest.mark.parametrize(("separator", "texts"), [
     ("\t", ['"I waited.', "Nobody came.", 'You should have called."']),

@@ -46,6 +46,7 @@ def test_agreement_equals_its_oracles(tmp_path, missing):
         assert close(pair["percent_interval"], list(proportion_confint(same, both.sum(), method="wilson")))
 
 
+@pytest.mark.slow
 def test_workers_time_gold_and_confusion(tmp_path):
     generator = numpy.random.RandomState(3)
     truth = generator.choice(["x", "y", "z"], 150)
@@ -74,6 +75,7 @@ def test_workers_time_gold_and_confusion(tmp_path):
         assert table["x", "x"]["share"] == pytest.approx((own["label"][truth == "x"] == "x").mean(), abs=0.1)
 
 
+@pytest.mark.slow
 def test_gold_of_numbers_is_compared_as_numbers(tmp_path):
     """Gold that lacks cells has floats where the labels are whole numbers; a `duration` is a recording's."""
     generator = numpy.random.RandomState(4)
@@ -91,6 +93,7 @@ def test_gold_of_numbers_is_compared_as_numbers(tmp_path):
             assert "seconds" not in worker
 
 
+@pytest.mark.slow
 def test_krippendorffs_example(tmp_path):
     """Four observers and twelve units: nominal .743421, ordinal .815388, interval .849107."""
     observers = ["123321412***", "1233224125*3", "*3332342251*", "12332441251*"]

@@ -48,6 +48,7 @@ def expected(samples, rate):
     }
 
 
+@pytest.mark.slow
 def test_levels_equal_numpy_and_ffmpeg(tmp_path):
     generator = numpy.random.default_rng(3)
     made = {}
@@ -97,6 +98,7 @@ def test_faults_are_found(tmp_path):
     assert "missing.wav" in str(check["examples"])
 
 
+@pytest.mark.slow
 def test_text_that_does_not_fit_its_recording(tmp_path):
     names = sorted(path.stem for path in SOUNDS.glob("vm-*.wav"))[:24]
     lengths = [soundfile.info(SOUNDS / f"{name}.wav").duration for name in names]
@@ -145,6 +147,7 @@ def test_the_same_recordings_are_found(speech, tmp_path):
     assert within["test", "fingerprint"]["groups"] == 0
 
 
+@pytest.mark.slow
 def test_a_copy_whose_channels_cancel_each_other_is_found(speech, tmp_path):
     upside_down = ffmpeg(speech[2], tmp_path / "upside-down.wav", "-af", "pan=stereo|c0=c0|c1=-0.9*c0")
     listed(tmp_path / "train.csv", speech[:5])
@@ -153,6 +156,7 @@ def test_a_copy_whose_channels_cancel_each_other_is_found(speech, tmp_path):
     assert {each["row"]: each["twin_row"] for each in check["examples"]} == {1: 2}
 
 
+@pytest.mark.slow
 def test_bytes_in_parquet_and_tar_are_the_recordings(speech, tmp_path):
     folder = tmp_path / "data"
     folder.mkdir()
@@ -174,6 +178,7 @@ def test_bytes_in_parquet_and_tar_are_the_recordings(speech, tmp_path):
         assert [(each["variant"], each["rows"]) for each in found] == [("pcm", 1), ("fingerprint", 1)]
 
 
+@pytest.mark.slow
 def test_what_cannot_be_decoded_is_not_compared(speech, tmp_path):
     bad = tmp_path / "bad.wav"
     bad.write_bytes(b"RIFF nothing")
@@ -190,6 +195,7 @@ def test_what_cannot_be_decoded_is_not_compared(speech, tmp_path):
         "stats.audio": "fail", "leakage.audio": "skipped", "duplicates.audio": "skipped"}
 
 
+@pytest.mark.slow
 def test_parts_of_one_recording_are_recordings(speech, tmp_path):
     """NeMo's `offset` and `duration`: the parts are measured as if they were files."""
     rate = 8000
@@ -235,6 +241,7 @@ def beeped(generator):
         for part in (tone([700], length), numpy.zeros(pause))])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sound", [dialled, beeped])
 def test_tones_of_the_same_pitches_are_not_the_same_recording(sound, tmp_path):
     generator = numpy.random.default_rng(0)
@@ -254,6 +261,7 @@ def test_tones_of_the_same_pitches_are_not_the_same_recording(sound, tmp_path):
     assert [each["groups"] for each in within if each["variant"] == "fingerprint"] == [0, 0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", [7, 1_500_000_000])
 def test_a_rate_that_no_recording_has_is_a_fault(rate, tmp_path):
     samples = (numpy.random.default_rng(0).normal(0, 0.1, 200_000) * 32767).astype("<i2").tobytes()
@@ -267,6 +275,7 @@ def test_a_rate_that_no_recording_has_is_a_fault(rate, tmp_path):
     assert check["values"]["splits"][0]["fault_intervals"]["unreadable"][1] == 1
 
 
+@pytest.mark.slow
 def test_recordings_that_are_held_are_whole_whatever_was_cut(tmp_path):
     sounds = [path.read_bytes() for path in sorted(SOUNDS.glob("vm-*.wav"))[:9]]
 
@@ -283,6 +292,7 @@ def test_recordings_that_are_held_are_whole_whatever_was_cut(tmp_path):
     assert values(report, "leakage.audio")["pairs"][0]["rows"] == 1
 
 
+@pytest.mark.slow
 def test_recordings_beside_their_table_are_found(tmp_path):
     cells = [{"bytes": None, "path": str(path)} for path in sorted(SOUNDS.glob("vm-*.wav"))[:3]]
     type_ = pyarrow.struct([("bytes", pyarrow.binary()), ("path", pyarrow.string())])

@@ -62,6 +62,7 @@ def test_label_rates_equal_fairlearn_and_statsmodels(tmp_path):
     assert 0.5 < found["sex"]["ratio"] < 0.8 and verdicts(report)["bias.label_rate"] == "warn"
 
 
+@pytest.mark.slow
 def test_the_rarer_of_two_labels_is_compared(tmp_path):
     table = pandas.DataFrame([("f", "fraud")] * 20 + [("f", "legit")] * 980 + [("m", "fraud")] * 210
                              + [("m", "legit")] * 790,
@@ -73,6 +74,7 @@ def test_the_rarer_of_two_labels_is_compared(tmp_path):
     assert verdicts(report)["bias.label_rate"] == "fail"
 
 
+@pytest.mark.slow
 def test_small_groups_are_listed_and_not_compared(tmp_path):
     generator = numpy.random.RandomState(6)
     table = pandas.DataFrame({"race": ["a"] * 400 + ["b"] * 400 + [f"c{row % 10}" for row in range(100)]})
@@ -87,6 +89,7 @@ def test_small_groups_are_listed_and_not_compared(tmp_path):
     assert verdicts(report)["bias.label_rate"] == "pass"
 
 
+@pytest.mark.slow
 def test_paradoxes_are_sought_in_many_columns(tmp_path):
     # Of forty columns of noise the first thirty are looked at; their tests are adjusted for how many there are.
     generator = numpy.random.RandomState(3)
@@ -101,6 +104,7 @@ def test_paradoxes_are_sought_in_many_columns(tmp_path):
     assert close([each["p_adjusted"] for each in adjusted], list(expected))
 
 
+@pytest.mark.slow
 def test_a_paradox_is_named(tmp_path):
     # Berkeley's admissions, in short: women lead in both departments and lag in all.
     rows = [("m", "a", 480, 320), ("f", "a", 80, 20), ("m", "b", 20, 180), ("f", "b", 200, 600)]
@@ -115,6 +119,7 @@ def test_a_paradox_is_named(tmp_path):
     assert "Simpson" in found["summary"] and found["verdict"] == "warn"
 
 
+@pytest.mark.slow
 def test_equal_rates_pass(tmp_path):
     generator = numpy.random.RandomState(5)
     table = pandas.DataFrame({"sex": generator.choice(list("fm"), 1000), "label": generator.choice(list("ny"), 1000)})
@@ -123,6 +128,7 @@ def test_equal_rates_pass(tmp_path):
     assert verdicts(report)["bias.label_rate"] == "pass"
 
 
+@pytest.mark.slow
 def test_company_of_terms_equals_brute_force(tmp_path):
     generator = numpy.random.RandomState(2)
     texts = []
@@ -197,6 +203,7 @@ def test_company_of_terms_equals_brute_force(tmp_path):
     assert {each["term"] for each in values(report, "bias.npmi")["terms"]} == {"rain", "road"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_company_by_chance_is_no_bias(tmp_path, seed):
     generator = numpy.random.RandomState(seed)
@@ -215,6 +222,7 @@ def test_company_by_chance_is_no_bias(tmp_path, seed):
     assert not {each["word"] for each in ours["differences"]} & {"himself", "herself", "his", "hers", "she\'s"}
 
 
+@pytest.mark.slow
 def test_pairs_of_columns_equal_scipy(tmp_path):
     generator = numpy.random.RandomState(3)
     rows = 700
@@ -262,6 +270,7 @@ def test_pairs_of_columns_equal_scipy(tmp_path):
     assert verdicts(report)["pairs.correlation"] == "pass"
 
 
+@pytest.mark.slow
 def test_columns_that_are_equal_only_in_train_name_that_split(tmp_path):
     train, test = people(300), people(100, seed=2)
     train["years"], test["years"] = train["age"], test["age"] + 1

@@ -16,6 +16,7 @@ def splits(request, tmp_path):
     return random_splits(request.param, tmp_path)
 
 
+@pytest.mark.slow
 def test_same_input_same_report(splits, tmp_path):
     _, _, train_path, test_path = splits
     reports = []
@@ -43,6 +44,7 @@ def test_files_are_written_and_gates_hold(tmp_path):
         "report.html", "report.json", "report.md", "test.csv", "train.csv"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("content, flags, words", [
     ("a,b\n1,2\n3,4,5\n", [], ["bad.csv", "line 3"]),
     ("a,b\n1,2\n", ["--label", "c"], ["bad.csv", "no column 'c'", "a, b"]),

@@ -46,6 +46,7 @@ def test_odd_values_are_counted(tmp_path):
     assert rows == {20, 21, 22, 23}
 
 
+@pytest.mark.slow
 def test_outliers_are_ranked_as_scikit_learn_does(tmp_path):
     generator = numpy.random.RandomState(4)
     table = pandas.DataFrame(generator.normal(size=(1000, 4)), columns=list("abcd"))
@@ -62,6 +63,7 @@ def test_outliers_are_ranked_as_scikit_learn_does(tmp_path):
     assert list(ours["scores"]["quantiles"].values()) == pytest.approx(levels, abs=0.015)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("drawn, planted", [
     (lambda generator, shape: generator.lognormal(size=shape), 1000),
     (lambda generator, shape: -generator.lognormal(0, 2, shape), -100_000),
@@ -120,6 +122,7 @@ def test_personal_data_is_found_and_masked(tmp_path):
     assert not any(each in text for list_ in VALID.values() for each in list_)
 
 
+@pytest.mark.slow
 def test_an_address_is_told_from_the_chinese_text_around_it(tmp_path):
     sentence = "这是一个没有任何空格的很长的句子"
     addresses = ["li.ming@qq.com", "josé@correo.es", "用户@例子.中国"]
@@ -140,6 +143,7 @@ def luhn_digit(digits):
     return str(-sum(each - 9 if each > 9 else each for each in doubled) % 10)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind, verdict", [("orders", "pass"), ("cards", "fail")])
 def test_right_check_digits_must_be_more_than_chance_makes(tmp_path, kind, verdict):
     generator = numpy.random.RandomState(9)
@@ -157,6 +161,7 @@ def test_right_check_digits_must_be_more_than_chance_makes(tmp_path, kind, verdi
     assert found["rows"] == found["numbers"] == 30 and close(found["by_chance"], 3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suffix", ["csv", "parquet"])
 def test_columns_of_numbers_are_searched(suffix, tmp_path):
     generator = numpy.random.RandomState(10)
@@ -172,6 +177,7 @@ def test_columns_of_numbers_are_searched(suffix, tmp_path):
     assert finding(report, "privacy.pii")["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["ssn", "nino", "part numbers"])
 def test_identifiers_without_check_digits_are_never_put_down_to_chance(tmp_path, form):
     generator = numpy.random.RandomState(4)
@@ -207,6 +213,7 @@ def test_a_long_list_of_numbers_takes_no_longer_a_number(tmp_path):
     assert values(report, "privacy.pii")["columns"] == []
 
 
+@pytest.mark.slow
 def test_names_and_redactions_are_not_unsafe(tmp_path):
     texts = ["Merrill Lynch sold xxx shares"] * 50 + ["he was lynched"]
     report = measure(write(pandas.DataFrame({"text": texts}), tmp_path / "t.csv"), "--text", "text",
@@ -231,6 +238,7 @@ def test_unsafe_words_are_counted_by_category(tmp_path):
     assert "line 1" in run(path, "--lexicon", more, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copied_before", [True, False])
 def test_copies_of_a_rare_class_across_splits(tmp_path, copied_before):
     generator = numpy.random.RandomState(2)
@@ -257,6 +265,7 @@ def test_copies_of_a_rare_class_across_splits(tmp_path, copied_before):
     assert ours["copied"] == expected and ours["rows"] == (test["label"] == "rare").sum()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("greetings, verdict", [("few", "warn"), ("uneven", "pass")])
 def test_what_repeats_by_nature_was_not_copied(tmp_path, greetings, verdict):
     generator = numpy.random.RandomState(11)
@@ -274,6 +283,7 @@ def test_what_repeats_by_nature_was_not_copied(tmp_path, greetings, verdict):
     assert finding(report, "leakage.oversampling")["verdict"] == verdict
 
 
+@pytest.mark.slow
 def test_thresholds_come_from_a_file(tmp_path):
     generator = numpy.random.RandomState(3)
     train, test = (pandas.DataFrame({"x": generator.normal(mean, 1, 2000)}) for mean in (0, 0.4))
@@ -289,6 +299,7 @@ def test_thresholds_come_from_a_file(tmp_path):
     assert verdicts == ["fail", "warn"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("content, words", [
     ("drift.columns:\n  psi_warn: 0.2\n  psi_fial: 1\n", ["line 3", "psi_fial", "psi_fail"]),
     ("drift.colums:\n  psi_warn: 0.2\n", ["line 1", "drift.colums", "drift.columns"]),
@@ -305,6 +316,7 @@ def test_a_wrong_threshold_is_named(tmp_path, content, words):
     assert all(word in error for word in ["limits.yaml", *words]), error
 
 
+@pytest.mark.slow
 def test_ip_addresses_with_a_port_are_found(tmp_path):
     texts = ["from 203.0.113.45:8080 today", "203.0.113.45: refused", "from 192.168.1.1:80", "version 1.2.3.4:5"]
     path = write(pandas.DataFrame({"text": texts}), tmp_path / "t.csv")

@@ -3,6 +3,7 @@
 import json
 
 import pandas
+import pytest
 
 from support.measure import measure, run, values, write
 
@@ -18,6 +19,7 @@ def test_a_header_in_another_case_keeps_the_number_format(tmp_path):
     assert summary("leakage.exact_overlap", tmp_path).startswith("200 of 200 test rows")
 
 
+@pytest.mark.slow
 def test_json_lines_are_read_in_the_named_encoding(tmp_path):
     # These bytes are also valid UTF-8, for "é". Files over 8 MiB can be read in parallel.
     path = tmp_path / "rows.jsonl"
@@ -27,11 +29,13 @@ def test_json_lines_are_read_in_the_named_encoding(tmp_path):
     assert "Ã©" in json.dumps(values(report, "stats.labels"), ensure_ascii=False)
 
 
+@pytest.mark.slow
 def test_a_missing_shard_is_named_in_full(tmp_path):
     (tmp_path / "my train-00000-of-00002.csv").write_text("a,b\n1,2\n")
     assert "file 2 of 2 of 'my train' is missing" in run(tmp_path, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_a_missing_label_conflicts_with_no_other(tmp_path):
     texts = [" ".join(f"word{row}x{word}" for word in range(60)) for row in range(4)]
     write(pandas.DataFrame({"text": texts, "label": ["a", "a", None, "b"]}), tmp_path / "train.parquet")
@@ -40,12 +44,14 @@ def test_a_missing_label_conflicts_with_no_other(tmp_path):
     assert summary("leakage.near_overlap", tmp_path, "--text", "text").endswith("; 1 with another label there")
 
 
+@pytest.mark.slow
 def test_label_drift_names_the_significant_pair(tmp_path):
     for name, labels in {"train": "ab" * 1000, "validation": "aa", "test": "aaaaaaabbb" * 200}.items():
         write(pandas.DataFrame({"x": range(len(labels)), "label": list(labels)}), tmp_path / f"{name}.csv")
     assert "of test, against 50.0 % of train" in summary("drift.labels", tmp_path)
 
 
+@pytest.mark.slow
 def test_a_column_named_like_another_with_a_suffix_drifts_by_itself(tmp_path):
     for name, totals in (("train", "ab"), ("test", "cd")):
         write(pandas.DataFrame({"x": list("ab") * 100, "x.totals": list(totals) * 100}), tmp_path / f"{name}.parquet")
@@ -54,6 +60,7 @@ def test_a_column_named_like_another_with_a_suffix_drifts_by_itself(tmp_path):
         ("x.totals", True), ("x", False)]
 
 
+@pytest.mark.slow
 def test_binary_labels_are_classes_even_if_they_look_like_numbers(tmp_path):
     labels = [str(100 + 7 * (row % 30)).encode() for row in range(300)]
     pandas.DataFrame({"x": range(300), "y": labels}).to_parquet(tmp_path / "data.parquet")

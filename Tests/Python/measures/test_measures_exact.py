@@ -32,6 +32,7 @@ def expected_overlap(source, other, columns):
             "conflicting_labels": sum(label not in known[key] for key, label in hits)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_text", [True, False])
 def test_duplicates_and_overlaps_equal_pandas(splits, by_text):
     train, test, train_path, test_path = splits

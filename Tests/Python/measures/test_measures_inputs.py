@@ -47,6 +47,7 @@ def shards(table, folder, name, count):
         part.to_parquet(folder / f"{name}-{index:05}-of-{count:05}.parquet")
 
 
+@pytest.mark.slow
 def test_what_a_link_names_is_digested_and_a_pipe_is_read_once(tmp_path):
     table = pandas.DataFrame({"x": range(40), "label": list("ab") * 20})
     table.to_csv(tmp_path / "data.csv", index=False)
@@ -93,6 +94,7 @@ def test_folders_named_like_splits(splits, tmp_path):
     checked(tmp_path, splits)
 
 
+@pytest.mark.slow
 def test_configurations_of_a_card(splits, tmp_path):
     shards(splits["train"], tmp_path / "en", "a", 2)
     shards(splits["test"], tmp_path / "en", "b", 2)
@@ -110,6 +112,7 @@ def test_configurations_of_a_card(splits, tmp_path):
     assert "en, fr" in run(tmp_path, "--config", "de", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_save_to_disk(splits, tmp_path):
     saved = {name: datasets.Dataset.from_pandas(table) for name, table in splits.items()}
     datasets.DatasetDict(saved).save_to_disk(tmp_path / "dict", num_shards={"train": 3, "test": 1})
@@ -126,6 +129,7 @@ def sound(seed, seconds=0.5):
     return file.getvalue()
 
 
+@pytest.mark.slow
 def test_webdataset(splits, tmp_path):
     for name, table in splits.items():
         with webdataset.ShardWriter(str(tmp_path / f"{name}-%06d.tar"), maxcount=120, verbose=0) as writer:
@@ -144,6 +148,7 @@ def test_webdataset(splits, tmp_path):
     assert values(by_sound, "duplicates.exact")["splits"][0]["groups"] == 7
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.PAX_FORMAT, tarfile.GNU_FORMAT])
 def test_every_kind_of_tar(form, tmp_path):
     folder = "a" * 90 + "/" + ("b" * 60 if form == tarfile.USTAR_FORMAT else "é" * 100)
@@ -159,6 +164,7 @@ def test_every_kind_of_tar(form, tmp_path):
     assert columns["n"]["max"] == 2 and columns["__key__"]["distinct"] == 3 and columns["seg.txt"]["distinct"] == 3
 
 
+@pytest.mark.slow
 def test_links_and_large_members_of_a_tar(tmp_path):
     content = numpy.random.default_rng(0).bytes(3_000_000)
     (tmp_path / "a.bin").write_bytes(content)
@@ -183,6 +189,7 @@ def test_links_and_large_members_of_a_tar(tmp_path):
     assert "member 'a.json' is a text of 68719476736 bytes" in run(tmp_path / "train.tar", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage, said", [
     (lambda tar: tar[:1500], "cut off"), (lambda tar: tar[:1000], "cut off"),
     (lambda tar: b"\x1f\x8b" + tar[2:], "no tar header"),
@@ -203,6 +210,7 @@ def test_damaged_tars(damage, said, tmp_path):
     assert said in error and "x.tar" in error
 
 
+@pytest.mark.slow
 def test_lists_of_recordings(tmp_path):
     wavs = tmp_path / "lj" / "wavs"
     wavs.mkdir(parents=True)
@@ -235,6 +243,7 @@ def test_lists_of_recordings(tmp_path):
     assert overlap(report) == {("train", "dev"): 4, ("dev", "train"): 4}
 
 
+@pytest.mark.slow
 def test_recordings_in_folders_of_their_labels(tmp_path):
     for split, label, count in (("train", "dog", 3), ("train", "cat", 2), ("test", "cat", 1), ("test", "dog", 1)):
         folder = tmp_path / split / label
@@ -245,6 +254,7 @@ def test_recordings_in_folders_of_their_labels(tmp_path):
     assert values(report, "stats.labels")["splits"][0]["counts"] == {"dog": 3, "cat": 2}
 
 
+@pytest.mark.slow
 def test_what_belongs_to_no_split_is_said(splits, tmp_path):
     for name in ("train", "test", "validated"):
         splits["test" if name == "test" else "train"].to_csv(tmp_path / f"{name}.tsv", sep="\t", index=False)
@@ -253,6 +263,7 @@ def test_what_belongs_to_no_split_is_said(splits, tmp_path):
     assert "validated.tsv" in run(tmp_path).stdout
 
 
+@pytest.mark.slow
 def test_parts_that_do_not_fit_are_named(tmp_path):
     (tmp_path / "train-a.csv").write_text("a,b\n1,2\n")
     (tmp_path / "train-b.csv").write_text("a,c\n1,2\n")

@@ -54,6 +54,7 @@ def errors(folder, labels, shares):
     return report["checks"][0]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("data", [wine, rare, two])
 def test_rows_scores_and_joint_are_those_of_cleanlab(tmp_path, data):
     import cleanlab  # Slow to load, and of use here alone.
@@ -87,6 +88,7 @@ def test_rows_scores_and_joint_are_those_of_cleanlab(tmp_path, data):
         assert close([each[key] for each in found["examples"]], scores[[each["row"] for each in found["examples"]]])
 
 
+@pytest.mark.slow
 def test_a_label_that_no_row_has_may_be_the_right_one(tmp_path):
     import cleanlab
     _, labels, shares = rare()
@@ -105,12 +107,14 @@ def test_a_label_that_no_row_has_may_be_the_right_one(tmp_path):
     assert values(report, "labels.errors")["confident_joint"]["labels"] == list("abcde")
 
 
+@pytest.mark.slow
 def test_labels_as_probable_as_another_are_no_findings(tmp_path):
     shares = numpy.array([[0.6, 0.4]] * 20 + [[0.4, 0.6]] * 20 + [[0.5, 0.5]] * 3 + [[0.4999999, 0.5000001]] * 3)
     found = errors(tmp_path, numpy.array([0] * 20 + [1] * 20 + [0, 1, 0] * 2), shares)
     assert found["verdict"] == "pass" and found["values"]["issues"] == 0
 
 
+@pytest.mark.slow
 def test_what_is_no_probability_is_not_counted(tmp_path):
     _, labels, shares = two()
     whole = errors(tmp_path, labels, shares)["values"]
@@ -120,6 +124,7 @@ def test_what_is_no_probability_is_not_counted(tmp_path):
     assert errors(tmp_path, labels, shares * 40 - 20)["verdict"] == "skipped"
 
 
+@pytest.mark.slow
 def test_the_model_is_no_property_of_the_data(tmp_path):
     data, labels, shares = wine()
     report = measure(write(pandas.concat([data, table(labels, shares)], axis=1), tmp_path / "t.parquet"),
@@ -150,6 +155,7 @@ def check(folder, data):
     return report["checks"][0]
 
 
+@pytest.mark.slow
 def test_rows_that_are_left_out_are_told(tmp_path):
     labels, scores, shares = many()
     logits = check(tmp_path, frame(labels, scores))
@@ -171,6 +177,7 @@ def test_rows_that_are_left_out_are_told(tmp_path):
     assert (found["values"]["rows"], found["values"]["of_rows"]) == (279, 300)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("factor, verdict", [(0.5, "warn"), (1, "pass"), (1.0001, "pass")])
 def test_probabilities_that_do_not_make_one_are_told(tmp_path, factor, verdict):
     labels = numpy.arange(300) % 3
@@ -181,6 +188,7 @@ def test_probabilities_that_do_not_make_one_are_told(tmp_path, factor, verdict):
     assert check(tmp_path, frame(*many(digits=2)[::2]))["values"]["sums_off"] == 0
 
 
+@pytest.mark.slow
 def test_the_order_of_rows_changes_nothing(tmp_path):
     labels, _, shares = many(rows=600, digits=1)
     data = frame(labels, shares)
@@ -196,6 +204,7 @@ def test_the_order_of_rows_changes_nothing(tmp_path):
     assert found(1) == first and found(2) == first and all(len(each) > 5 for each in first[0].values())
 
 
+@pytest.mark.slow
 def test_a_joint_of_many_labels_differs_from_that_of_cleanlab_by_tied_remainders_alone(tmp_path):
     import cleanlab
     labels, _, shares = many(classes=20, rows=2000)
@@ -205,6 +214,7 @@ def test_a_joint_of_many_labels_differs_from_that_of_cleanlab_by_tied_remainders
     assert (ours == theirs).mean() > 0.9
 
 
+@pytest.mark.slow
 def test_why_probabilities_cannot_be_used(tmp_path):
     labels, _, shares = many()
     data = frame(labels, shares)

@@ -54,6 +54,7 @@ def test_what_is_no_sample_is_exact(report, table):
     assert {each["value"]: each["count"] for each in columns["color"]["top"]} == table["color"].value_counts().to_dict()
 
 
+@pytest.mark.slow
 def test_columns_of_other_types_with_the_same_numbers_are_identical(tmp_path):
     rows = 600
     whole = numpy.random.default_rng(2).permutation(rows)

@@ -9,6 +9,7 @@ from support.layouts import SHARED, TEST, TRAIN, as_datasets, card, inputs, leak
 from support.measure import run, run_clean
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("files", [
     {"train/part-00000-of-00001.csv": TRAIN, "test/part-00000-of-00001.csv": TEST},
     {"train/test_questions.csv": TRAIN, "test/train_questions.csv": TEST},
@@ -38,6 +39,7 @@ CARDS = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", CARDS)
 @pytest.mark.parametrize("folder", ["plain", "b [v1]"])
 def test_cards_are_read_as_datasets_reads_them(form, folder, tmp_path):

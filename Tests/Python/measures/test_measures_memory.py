@@ -59,6 +59,7 @@ def taken(output):
     return int(memory) * 10**6, int(disk) * 10**6
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", WRITERS)
 def test_the_report_is_the_same(suffix, tmp_path):
     path = tmp_path / f"data.{suffix}"
@@ -75,6 +76,7 @@ def test_the_report_is_the_same(suffix, tmp_path):
     assert sorted(each.name for each in tmp_path.iterdir()) == [path.name, "report.json"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["-", "/dev/stdin"])
 def test_piped_data_of_unknown_size_is_measured(name):
     command = [quorum_binary(), "measure", name, "--checks", "stats.columns", "--json", "-"]
@@ -82,6 +84,7 @@ def test_piped_data_of_unknown_size_is_measured(name):
     assert (split["rows"], split["sha256"]) == (2, None)
 
 
+@pytest.mark.slow
 def test_memory_stays_below_the_bound(tmp_path):
     path = tmp_path / "data.parquet"
     rows = 3000
@@ -140,6 +143,7 @@ def in_container(*arguments, used=0, cached=0, swap="max", **variables):
     return subprocess.run(command, env=os.environ | variables, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [[], ["--memory", "1TB"]])
 def test_a_container_with_little_free_memory_spills_by_itself(limit, tmp_path):
     path = tmp_path / "data.jsonl"
@@ -152,6 +156,7 @@ def test_a_container_with_little_free_memory_spills_by_itself(limit, tmp_path):
     assert json.loads(roomy.stdout)["checks"] == json.loads(tight.stdout)["checks"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("swap", "gives_way"), [(0, True), (10_000_000_000, False)])
 def test_a_container_has_only_the_swap_that_it_may_use(swap, gives_way, tmp_path):
     path = tmp_path / "data.jsonl"
@@ -161,6 +166,7 @@ def test_a_container_has_only_the_swap_that_it_may_use(swap, gives_way, tmp_path
     assert ("some of the data is kept in" in result.stderr) == gives_way
 
 
+@pytest.mark.slow
 def test_spilling_works_on_a_file_system_without_unnamed_files(tmp_path, monkeypatch):
     source = """
         #define _GNU_SOURCE
@@ -184,6 +190,7 @@ def test_spilling_works_on_a_file_system_without_unnamed_files(tmp_path, monkeyp
     assert "refused" in result.stderr and taken(result.stdout)[1] > 0 and not list(folder.iterdir())
 
 
+@pytest.mark.slow
 def test_data_that_memory_and_disk_cannot_hold_is_refused_unread(small_disk, tmp_path):
     path = tmp_path / "data.csv"
     path.touch()
@@ -193,6 +200,7 @@ def test_data_that_memory_and_disk_cannot_hold_is_refused_unread(small_disk, tmp
     assert "5000 MB of data" in result.stderr and str(small_disk) in result.stderr
 
 
+@pytest.mark.slow
 def test_without_a_stated_limit_a_small_disk_is_no_error(small_disk, tmp_path):
     path = tmp_path / "data.jsonl"
     WRITERS["jsonl"](pandas.concat([texts()] * 12), path)
@@ -200,6 +208,7 @@ def test_without_a_stated_limit_a_small_disk_is_no_error(small_disk, tmp_path):
     assert result.returncode == 0, result.stderr
 
 
+@pytest.mark.slow
 def test_nothing_stays_after_a_failure(tmp_path):
     folder = tmp_path / "temporary"
     folder.mkdir()
@@ -212,6 +221,7 @@ def test_nothing_stays_after_a_failure(tmp_path):
     assert not list(folder.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", [signal.SIGTERM, signal.SIGKILL])
 def test_nothing_stays_however_it_ends(end, tmp_path):
     folder = tmp_path / "temporary"
@@ -230,6 +240,7 @@ def test_nothing_stays_however_it_ends(end, tmp_path):
     assert not list(folder.iterdir())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flags, words", [
     (["--memory", "much"], ["'much' is not a size", "4GB"]),
     (["--memory", "1XB"], ["'1XB' is not a size"]),
@@ -247,6 +258,7 @@ def test_bad_bounds_are_named(tmp_path, flags, words):
         assert word in result.stderr and word in message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [[], ["--memory", "1GB"]])
 def test_a_folder_in_memory_is_refused(limit, tmp_path):
     kinds = {line.split()[1]: line.split()[2] for line in Path("/proc/mounts").read_text().splitlines()}
@@ -298,6 +310,7 @@ int main(int count, char **words) {
 """
 
 
+@pytest.mark.slow
 def test_a_large_freed_block_is_dropped_without_its_neighbours(tmp_path):
     assert subprocess.check_output([with_heap(FREED_BETWEEN, tmp_path), tmp_path], text=True) == "7 0 0 7"
 
@@ -332,6 +345,7 @@ int main(int count, char **words) {
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["write", "read", "pread"])
 def test_a_disk_that_fills_up_is_named(way, small_disk, tmp_path):
     """Whoever touches the page without room: the program, or the system that fills a buffer for it."""
@@ -341,6 +355,7 @@ def test_a_disk_that_fills_up_is_named(way, small_disk, tmp_path):
     assert (done.returncode, done.stderr, done.stdout) == (2, "the disk is full", "{}")
 
 
+@pytest.mark.slow
 def test_a_full_disk_ends_the_command(small_disk, tmp_path):
     path = tmp_path / "data.jsonl"
     WRITERS["jsonl"](pandas.concat([texts()] * 12), path)

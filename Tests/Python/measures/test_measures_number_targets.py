@@ -60,6 +60,7 @@ def test_trees_equal_those_of_sklearn(tmp_path):
         assert close(ours[key]["pps_interval"], [max(0, 1 - ratio - margin), 1 - ratio + margin]), key
 
 
+@pytest.mark.slow
 def test_power_is_that_of_rows_that_were_not_learned_from(tmp_path):
     generator = numpy.random.RandomState(4)
     x = generator.randn(4000)
@@ -91,6 +92,7 @@ def diabetes(generator, rows):
         frac=1, random_state=generator, ignore_index=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("data", [houses, diabetes])
 def test_clean_data_passes(tmp_path, data):
     table = data(numpy.random.RandomState(5), 5000)
@@ -99,6 +101,7 @@ def test_clean_data_passes(tmp_path, data):
     assert verdict == "pass" and 0.05 < found["features"][0]["pps"] < 0.5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("noise, verdict", [(0, "fail"), (0.2, "warn"), (1, "pass")])
 def test_a_column_that_says_the_label_in_other_words(tmp_path, noise, verdict):
     generator = numpy.random.RandomState(6)
@@ -109,6 +112,7 @@ def test_a_column_that_says_the_label_in_other_words(tmp_path, noise, verdict):
     assert features(found[1])["euros", "value"]["pps"] == pytest.approx({0: 0.985, 0.2: 0.8, 1: 0.2}[noise], abs=0.06)
 
 
+@pytest.mark.slow
 def test_a_number_in_a_name_says_the_label(tmp_path):
     generator = numpy.random.RandomState(7)
     steps = generator.randint(0, 120, 3000)
@@ -119,6 +123,7 @@ def test_a_number_in_a_name_says_the_label(tmp_path):
     assert (verdict, best["feature"], best["kind"]) == ("fail", "path", "token") and best["mae"] < 0.01
 
 
+@pytest.mark.slow
 def test_what_tells_the_label_in_training_alone(tmp_path):
     generator = numpy.random.RandomState(8)
 
@@ -135,6 +140,7 @@ def test_what_tells_the_label_in_training_alone(tmp_path):
     assert verdict == "pass" and abs(found["changes"][0]["difference"]) < 0.1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "label", [[1e308, -1e308] * 30 + list(range(60)), [float("inf")] * 5 + list(range(100)), list(range(40)) * 3])
 def test_odd_labels_are_no_error(tmp_path, label):
@@ -145,6 +151,7 @@ def test_odd_labels_are_no_error(tmp_path, label):
     assert found["rows"] == numpy.isfinite(label).sum() and all(each["pps"] is not None for each in found["features"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("exponent", [307, 160, -170, -310])
 def test_the_unit_of_labels_changes_nothing(tmp_path, exponent):
     generator = numpy.random.RandomState(10)
@@ -161,6 +168,7 @@ def test_the_unit_of_labels_changes_nothing(tmp_path, exponent):
     assert target(write(table, tmp_path / "copy.parquet"))[0] == "fail"
 
 
+@pytest.mark.slow
 def test_labels_that_are_all_the_same_cannot_be_told(tmp_path):
     table = pandas.DataFrame({"x": range(100), "label": [1.5] * 100})
     other = pandas.DataFrame({"x": range(100), "label": numpy.arange(100) / 7})
@@ -169,6 +177,7 @@ def test_labels_that_are_all_the_same_cannot_be_told(tmp_path):
     assert report["checks"][0]["verdict"] == "skipped" and "same number" in report["checks"][0]["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("draw", [
     *(lambda generator, size=size: generator.randn(size) for size in (60, 100, 400)),
     lambda generator: generator.lognormal(0, 1, 2000), lambda generator: generator.lognormal(0, 3, 2000),
@@ -184,6 +193,7 @@ def test_a_copy_fails_whatever_the_distribution(tmp_path, draw, copy):
     assert best["mae"] is None
 
 
+@pytest.mark.slow
 def test_what_is_near_a_copy_or_tells_a_part_is_none(tmp_path):
     generator = numpy.random.RandomState(12)
     x = generator.randn(2000)
@@ -194,6 +204,7 @@ def test_what_is_near_a_copy_or_tells_a_part_is_none(tmp_path):
         assert verdict != "fail" and all(each["kind"] != "order" for each in found["features"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [100, 500])
 def test_an_identifier_that_is_a_number_tells_as_much_as_a_name(tmp_path, size):
     generator = numpy.random.RandomState(13)

@@ -48,6 +48,7 @@ def test_whole_numbers_that_one_split_has_as_floats_are_equal(suffix, tmp_path):
             for each in values(report, "stats.labels")["splits"]] == [{"0": 30, "1": 30}, {"0": 15, "1": 15}]
 
 
+@pytest.mark.slow
 def test_names_of_digits_stay_names(tmp_path):
     train = pandas.DataFrame({"code": [f"{row:03}" for row in range(60)], "label": ["a", "b"] * 30})
     test = pandas.DataFrame({"code": [str(row) for row in range(60)], "label": ["a", "b"] * 30})
@@ -56,6 +57,7 @@ def test_names_of_digits_stay_names(tmp_path):
     assert set(leaked(report).values()) == {(0, 0)}
 
 
+@pytest.mark.slow
 def test_long_numbers_are_told_apart(tmp_path):
     rows = range(200)
     ids = [2**60 + 1024 * row for row in rows]
@@ -70,6 +72,7 @@ def test_long_numbers_are_told_apart(tmp_path):
         assert (column["distinct"], column["constant"], column["top"]) == (200, False, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "of_label", [("inf", None), ("-inf", None), ("inf", "-inf"), ("1e308", "-1e308"), ("1e308", "inf")])
 def test_infinite_and_huge_numbers_tell_the_label_as_any(of_label, tmp_path):
@@ -84,6 +87,7 @@ def test_infinite_and_huge_numbers_tell_the_label_as_any(of_label, tmp_path):
     assert (best["feature"], best["accuracy"]) == ("x", 1) and finding(report, "leakage.target")["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_one_huge_number_hides_nothing(tmp_path):
     generator = numpy.random.default_rng(2)
     table = pandas.DataFrame(
@@ -97,6 +101,7 @@ def test_one_huge_number_hides_nothing(tmp_path):
     assert 17 in {each["row"] for each in finding(report, "integrity.outliers")["examples"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suffix", ["csv", "parquet"])
 def test_every_check_takes_odd_numbers(suffix, tmp_path):
     row = numpy.arange(40)
@@ -113,6 +118,7 @@ def test_every_check_takes_odd_numbers(suffix, tmp_path):
         "columns: nan,", "").replace(", nan: ", "")
 
 
+@pytest.mark.slow
 def test_an_image_under_another_name_is_the_same(tmp_path):
     images = [os.urandom(50) for _ in range(40)]
 
@@ -130,6 +136,7 @@ def test_an_image_under_another_name_is_the_same(tmp_path):
     assert values(report, "duplicates.exact")["splits"][0]["rows"] == 2
 
 
+@pytest.mark.slow
 def test_a_missing_label_contradicts_none(tmp_path):
     train = pandas.DataFrame({"text": ["same words", "other words", "third words", "twice here", "twice here"],
                               "label": ["x", None, "y", "x", None]})
@@ -149,6 +156,7 @@ MOMENTS = [
     ("2024-01-01T23:00-0500", "2024-01-02T03:30+00", True), ("1969-12-31", "1970-01-01", False)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("train, test, is_late", MOMENTS)
 def test_moments_are_compared_whatever_their_zone(train, test, is_late, tmp_path):
     files = ["--train", write(pandas.DataFrame({"t": [train] * 20, "x": range(20)}), tmp_path / "train.csv"),
@@ -157,6 +165,7 @@ def test_moments_are_compared_whatever_their_zone(train, test, is_late, tmp_path
     assert values(report, "leakage.time")["columns"][0]["rows"] == (20 if is_late else 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cell", ["2024-13-01", "2024-01-01T10", "soon"])
 def test_a_column_named_as_the_time_holds_times(cell, tmp_path):
     table = pandas.DataFrame({"t": ["2024-01-01"] * 3 + [cell] + ["2024-01-01"] * 6, "x": range(10)})
@@ -164,6 +173,7 @@ def test_a_column_named_as_the_time_holds_times(cell, tmp_path):
     assert f"row 3: '{cell}'" in run("--train", path, "--test", path, "--time", "t", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_a_german_table_gives_what_the_same_one_with_points_gives(tmp_path):
     generator = numpy.random.default_rng(3)
     table = pandas.DataFrame(

@@ -43,6 +43,7 @@ def test_predictive_power_equals_f1_over_guessing(tmp_path):
     assert weak["problems"][0]["title"] == "A column that predicts the label better in training"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("share, compared", [(1, False), (0.998, False), (0.95, True)])
 def test_another_mix_of_labels_is_no_change_of_power(tmp_path, share, compared):
     generator = numpy.random.RandomState(9)
@@ -58,6 +59,7 @@ def test_another_mix_of_labels_is_no_change_of_power(tmp_path, share, compared):
     assert report["verdict"] == "pass" and [each["feature"] for each in changes] == ["hint"] * compared
 
 
+@pytest.mark.slow
 def test_one_label_has_no_power(tmp_path):
     generator = numpy.random.RandomState(10)
     train = pandas.DataFrame({"x": generator.rand(600), "label": "yes"})

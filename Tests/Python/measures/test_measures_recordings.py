@@ -1,6 +1,7 @@
 """How `quorum measure` finds recordings and their lists: in cards, above the splits, by folders, in archives."""
 
 import pandas
+import pytest
 
 from support.layouts import TRAIN, as_datasets, card, inputs, put
 from support.measure import measure, run, values
@@ -24,6 +25,7 @@ def test_a_card_with_recordings_and_their_list_in_one_pattern(tmp_path):
     assert values(report, "leakage.audio")["pairs"][0]["rows"] == 1
 
 
+@pytest.mark.slow
 def test_a_list_above_the_splits_is_divided_by_its_folders(tmp_path):
     names = sorted(SOUNDS.glob("vm-*.wav"))[:6]
     listed = []
@@ -41,6 +43,7 @@ def test_a_list_above_the_splits_is_divided_by_its_folders(tmp_path):
     assert inputs(tmp_path / "metadata.csv") == {"data": 7}
 
 
+@pytest.mark.slow
 def test_splits_without_a_list_are_read_too(tmp_path):
     recordings = [path.read_bytes() for path in sorted(SOUNDS.glob("vm-*.wav"))[:6]]
     for split, part in (("train", recordings[:4]), ("test", recordings[3:])):
@@ -61,6 +64,7 @@ def test_splits_without_a_list_are_read_too(tmp_path):
     assert inputs(nemo) == {"train": 4, "test": 2}
 
 
+@pytest.mark.slow
 def test_labels_are_the_folders_of_all_splits(tmp_path):
     recording = SOUNDS / "vm-intro.wav"
     for name in ("train/cat/0", "train/dog/1", "test/cat/2"):
@@ -71,6 +75,7 @@ def test_labels_are_the_folders_of_all_splits(tmp_path):
     assert [each["counts"] for each in values(report, "stats.labels")["splits"]] == [{"cat": 1, "dog": 1}, {"cat": 1}]
 
 
+@pytest.mark.slow
 def test_lines_of_ljspeech_end_at_line_feeds_alone(tmp_path):
     (tmp_path / "wavs").mkdir()
     (tmp_path / "wavs" / "a.wav").write_bytes((SOUNDS / "vm-intro.wav").read_bytes())
@@ -83,6 +88,7 @@ def test_lines_of_ljspeech_end_at_line_feeds_alone(tmp_path):
     assert inputs(tmp_path / "my_metadata.csv") == {"data": 30}
 
 
+@pytest.mark.slow
 def test_equal_transcripts_of_other_recordings_are_found(tmp_path):
     names = sorted(SOUNDS.glob("vm-*.wav"))[:9]
     for split, part in (("train", names[:6]), ("test", names[6:])):
@@ -94,6 +100,7 @@ def test_equal_transcripts_of_other_recordings_are_found(tmp_path):
     assert values(report, "leakage.exact_overlap")["pairs"][0]["rows"] == 3
 
 
+@pytest.mark.slow
 def test_paths_alone_do_not_make_recordings_different(tmp_path):
     for split in ("train", "test"):
         for label in ("cat", "dog"):

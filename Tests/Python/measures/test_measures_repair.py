@@ -225,6 +225,7 @@ def test_types_that_parquet_lacks_become_texts(kind, tmp_path):
     assert all(str(row) in odd[row] for row in rows)
 
 
+@pytest.mark.slow
 def test_an_earlier_report_is_compared_with(tmp_path):
     table = planted(200)
     before, after = write(table, tmp_path / "a.parquet"), write(table.drop_duplicates(), tmp_path / "b.parquet")

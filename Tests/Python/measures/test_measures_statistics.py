@@ -16,6 +16,7 @@ def splits(request, tmp_path):
     return random_splits(request.param, tmp_path)
 
 
+@pytest.mark.slow
 def test_columns_equal_pandas(splits):
     train, test, train_path, test_path = splits
     report = measure("--train", train_path, "--test", test_path, "--checks", "stats.columns,stats.text,stats.labels")

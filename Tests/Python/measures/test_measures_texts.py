@@ -63,6 +63,7 @@ def test_the_power_law_is_that_of_scipy_and_powerlaw(tmp_path):
     assert finding(report, "stats.zipf")["verdict"] == "pass"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law, is_plausible", [("zipf", True), ("geometric", False)])
 def test_a_power_law_is_told_from_another(tmp_path, law, is_plausible):
     generator = numpy.random.RandomState(3)
@@ -137,6 +138,7 @@ def fifth(text):
     return mix(keys[2] ^ len(data), mix(a ^ keys[1], b ^ state)) % 5
 
 
+@pytest.mark.slow
 def test_perplexity_is_that_of_a_model_written_down(tmp_path):
     generator = numpy.random.RandomState(2)
     texts = [text for text in natural(generator, 400, words=60) if len(text) % 16 == 0 or len(text) % 16 > 4][:150]
@@ -156,6 +158,7 @@ def test_perplexity_is_that_of_a_model_written_down(tmp_path):
     assert close(list(ours["quantiles"].values()), numpy.quantile(expected, [0.05, 0.25, 0.5, 0.75, 0.95]))
 
 
+@pytest.mark.slow
 def test_one_common_text_does_not_decide_what_is_odd(tmp_path):
     generator = numpy.random.RandomState(6)
     texts = natural(generator, 300, words=300)
@@ -169,6 +172,7 @@ def test_one_common_text_does_not_decide_what_is_odd(tmp_path):
     assert max(medians) < 1.01 * min(medians)
 
 
+@pytest.mark.slow
 def test_a_sample_has_copies_as_all_texts_have(tmp_path):
     # Of 30,000 texts 20,000 are taken; half of all are one sentence.
     generator = numpy.random.RandomState(7)

@@ -57,6 +57,7 @@ def tables(seed):
     return train, pandas.concat([test, copies, train.sample(20, random_state=seed)], ignore_index=True)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", ["csv", "parquet"])
 @pytest.mark.parametrize("seed", range(3))
 def test_overlaps_within_a_tolerance_equal_brute_force(tmp_path, seed, suffix):
@@ -75,6 +76,7 @@ def test_overlaps_within_a_tolerance_equal_brute_force(tmp_path, seed, suffix):
     assert report["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["iris", "wine", "breast_cancer"])
 def test_clean_data_has_no_more_than_its_equal_rows(tmp_path, name):
     table = getattr(datasets, f"load_{name}")(as_frame=True).frame
@@ -88,6 +90,7 @@ def test_clean_data_has_no_more_than_its_equal_rows(tmp_path, name):
     assert rows["raw"] == rows["tolerance"] and len(rows["raw"]) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", ["float32", "rounded"])
 def test_copies_of_a_clean_data_set_are_found(tmp_path, change):
     table = datasets.load_breast_cancer(as_frame=True).frame
@@ -120,6 +123,7 @@ def overlaps(folder, train, test, *options):
                        and each["from"] == "test")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reverse", [False, True])
 def test_columns_that_hardly_vary_do_not_hide_copies(tmp_path, reverse):
     """Three rows have a number in each of the first columns; by those alone, rows would be told apart in threes."""
@@ -137,6 +141,7 @@ def test_columns_that_hardly_vary_do_not_hide_copies(tmp_path, reverse):
     assert found["complete"] and found["rows"] == 40 and check["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_a_search_that_is_given_up_does_not_pass(tmp_path):
     """Each row is near nearly all others in each column alone, and none of test is in train."""
     random = numpy.random.default_rng(6)
@@ -154,6 +159,7 @@ def test_a_search_that_is_given_up_does_not_pass(tmp_path):
     assert check["summary"].startswith("rounded copies of test rows in train cannot be ruled out; not all rows")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "column", [lambda random: 1e6 + random.random(3000), lambda random: random.lognormal(0, 4, 3000)])
 def test_copies_in_single_precision_are_found_whatever_the_numbers(tmp_path, column):

@@ -47,11 +47,13 @@ def test_a_frozen_version(frozen):
     assert "the columns of a version are known" in result.stderr
 
 
+@pytest.mark.slow
 def test_what_keeps_splits_apart_is_no_category(frozen):
     report = measure("--data", frozen.data, "--project", frozen.name, "--version", "v1", "--checks", "splits.novel")
     assert {each["column"] for each in values(report, "splits.novel")["columns"]} == {"label"}
 
 
+@pytest.mark.slow
 def test_the_recordings_of_a_version_are_measured(speech):
     report = measure("--data", speech.data, "--project", speech.name, "--version", "v1",
                      "--checks", "stats.audio,leakage.audio")
@@ -84,6 +86,7 @@ def test_the_server_makes_the_report(frozen):
     assert f"project &quot;{frozen.name}&quot;" in page and "<script" not in page
 
 
+@pytest.mark.slow
 def test_a_frozen_version_with_vectors(frozen, tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_CACHE", str(tmp_path))
     arguments = ["--data", frozen.data, "--project", frozen.name, "--version", "v1", "--checks", "leakage.semantic"]

@@ -19,12 +19,14 @@ def test_recordings_without_paths_are_found_and_raise_no_alarm(tmp_path, fields)
     assert verdicts["stats.columns"] == verdicts["integrity.values"] == "pass"
 
 
+@pytest.mark.slow
 def test_the_same_recording_in_every_row_is_still_a_constant(tmp_path):
     cells = [{"bytes": recording(["digits/4"], 1), "path": None}] * 3
     pq.write_table(pa.table({"audio": cells, "text": ["four", "for", "fore"]}), tmp_path / "a.parquet")
     assert "'audio.bytes' has a constant value" in " ".join(run(tmp_path / "a.parquet").stdout.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extension", ["JPEG", "wav"])
 @pytest.mark.parametrize("names, splits", [
     ("n02917067_bullet_train n01_fish n02_hen", {"data": 3}),

@@ -39,6 +39,7 @@ def test_each_fault_of_recordings_in_class_folders_names_its_file(tmp_path):
     assert list(rows)[-2:] == ["suggested_label", "path"] and example["path"] in list(rows.path)
 
 
+@pytest.mark.slow
 def test_long_path_keeps_its_file_name_and_a_transcript_stays_the_text(tmp_path):
     names = ["sound.wav", "a very long folder/" * 5 + "quiet.wav"]
     for name, level in zip(names, (0.1, 0), strict=True):
@@ -48,6 +49,7 @@ def test_long_path_keeps_its_file_name_and_a_transcript_stays_the_text(tmp_path)
     assert (result["examples"][0]["text"], result["examples"][0]["path"]) == ("goodbye", names[1])
 
 
+@pytest.mark.slow
 def test_check_of_labels_names_the_recording_too(tmp_path):
     for seed in range(3):
         record(tmp_path / f"{seed}.wav", seed)
@@ -55,6 +57,7 @@ def test_check_of_labels_names_the_recording_too(tmp_path):
     assert list(flagged(tmp_path, data, "stats.labels")[1].path) == ["1.wav"]
 
 
+@pytest.mark.slow
 def test_embedded_image_is_named_by_the_path_beside_its_bytes(tmp_path):
     images = {"fine.png": scene(1), "black.png": Image.new("RGB", (64, 64))}
     rows = [{"image": {"bytes": encoded(image), "path": name}, "label": name[0]} for name, image in images.items()]
@@ -62,12 +65,14 @@ def test_embedded_image_is_named_by_the_path_beside_its_bytes(tmp_path):
     assert "blank: 'black.png'" in result["summary"] and list(listed_rows.path) == ["black.png"]
 
 
+@pytest.mark.slow
 def test_rows_without_media_have_no_path(tmp_path):
     data = save([{"text": "the same words"}] * 2, tmp_path / "data.jsonl")
     result, rows = flagged(tmp_path, data, "duplicates.exact")
     assert "path" not in result["examples"][0] and rows.path.isna().all()
 
 
+@pytest.mark.slow
 def test_personal_data_in_a_path_is_masked(tmp_path):
     record(tmp_path / "from anna.berg@posteo.de today.wav", 1, 0)
     data = listed(tmp_path / "data.csv", ["from anna.berg@posteo.de today.wav"])
@@ -76,6 +81,7 @@ def test_personal_data_in_a_path_is_masked(tmp_path):
     assert "anna.berg" not in json.dumps([report["checks"], report["problems"]])
 
 
+@pytest.mark.slow
 def test_report_of_a_version_shows_no_folder_of_the_server(site, tmp_path):
     frozen = Project(site.lead, site.data, "transcription").add_speech(leaks=True).freeze().frozen
     report = measure(
@@ -85,6 +91,7 @@ def test_report_of_a_version_shows_no_folder_of_the_server(site, tmp_path):
     assert str(site.data) not in json.dumps(report) + (tmp_path / "rows" / "leakage.audio.csv").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("column", "suffix"), [("audio", "wav"), ("image", "png")])
 def test_distributed_job_names_the_files_of_sampled_rows(column, suffix, tmp_path):
     texts = [f"Please send {count} boxes to depot {count % 7} today." for count in range(150)] + ["qz wk jj vv zz"]

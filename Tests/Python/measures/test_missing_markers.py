@@ -42,6 +42,7 @@ def test_the_manual_lists_the_table():
     assert (certain, plausible) == (CERTAIN & set(MARKERS), set(MARKERS) - CERTAIN)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spell", [str.lower, str.upper])
 def test_one_marker_among_numbers_changes_no_finding(tmp_path, spell):
     expected = measure(write(ages([""] * len(MARKERS)), tmp_path / "data.csv"), *CHECKS)
@@ -62,12 +63,14 @@ def test_one_marker_changes_no_finding_of_a_default_report(tmp_path, marker):
     assert report(marker) == report("")
 
 
+@pytest.mark.slow
 def test_a_distributed_job_reads_the_markers_alike(tmp_path):
     checks, _ = measure_both_ways(tmp_path, {"train": ages(MARKERS, rows=90)}, "--checks", "integrity.values",
                                   parts=2, buckets=1, suffix=".csv")
     assert checks["integrity.values"]["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_one_marker_among_dates_is_missing(tmp_path):
     table = ages(MARKERS)
     table[:] = [[f"2024-03-{row % 28 + 1:02}"] * len(MARKERS) if row != 77 else MARKERS for row in range(len(table))]
@@ -77,11 +80,13 @@ def test_one_marker_among_dates_is_missing(tmp_path):
     assert outcomes(report)["integrity.values"][2] == []
 
 
+@pytest.mark.slow
 def test_markers_in_the_first_row_are_no_header(tmp_path):
     ages(MARKERS).iloc[77:].assign(last="5").to_csv(tmp_path / "data.csv", header=False, index=False)
     assert measure(tmp_path / "data.csv", "--checks", "none")["inputs"][0]["rows"] == 200 - 77
 
 
+@pytest.mark.slow
 def test_only_certain_markers_are_missing_among_words(tmp_path):
     table = pandas.DataFrame({f"town_{number}": ["Oslo", "Bern", "Riga"] * 20 + [marker, None, "Graz"]
                               for number, marker in enumerate(MARKERS)}).assign(kind="a")
@@ -90,6 +95,7 @@ def test_only_certain_markers_are_missing_among_words(tmp_path):
     assert spelled == {f"town_{number}" for number, marker in enumerate(MARKERS) if marker in CERTAIN}
 
 
+@pytest.mark.slow
 def test_rules_count_every_marker_among_numbers_as_missing(tmp_path):
     table = ages(MARKERS)
     (tmp_path / "rules.yaml").write_text("columns:\n" + "".join(f"  {name}: {{missing: 0}}\n" for name in table))
@@ -97,6 +103,7 @@ def test_rules_count_every_marker_among_numbers_as_missing(tmp_path):
     assert {finding["column"] for finding in outcomes(report)["rules.missing"][2]} == set(table)
 
 
+@pytest.mark.slow
 def test_markers_that_need_a_column_stay_values_for_rules_on_text(tmp_path):
     table = pandas.DataFrame({"town": ["Oslo"] * 30 + NEED_COLUMN, "size": range(30 + len(NEED_COLUMN))})
     (tmp_path / "rules.yaml").write_text("columns:\n  town: {missing: 0}\n")
@@ -104,6 +111,7 @@ def test_markers_that_need_a_column_stay_values_for_rules_on_text(tmp_path):
     assert outcomes(report)["rules.missing"][0] == "pass"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "verdict"), [("1.2.0", "warn"), ("1.3.0", "fail")])
 def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
     data, path = write(ages(NEED_COLUMN), tmp_path / "data.csv"), tmp_path / "baseline.json"
@@ -117,6 +125,7 @@ def test_baseline_that_read_a_marked_column_as_text(tmp_path, release, verdict):
     assert [finding["verdict"] for finding in findings] == [verdict] * len(NEED_COLUMN)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("marker", "count", "is_numeric"), [("#NUM!", 8, True), ("--", 1, True), ("--", 30, False)])
 def test_the_report_names_errors_and_dashes_among_numbers(tmp_path, marker, count, is_numeric):
     table = ages(["40", "50"])

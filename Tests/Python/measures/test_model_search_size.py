@@ -112,6 +112,7 @@ def test_labels_beyond_the_limit_are_named_and_the_test_split_is_complete(check,
     assert_lists(found, range(460, 500), "test")
 
 
+@pytest.mark.slow
 def test_cleaning_drops_wrong_labels_beyond_the_training_sample(tmp_path):
     path = write(with_wrong_last_labels(readings(12_000), 200), tmp_path / "data.csv")
     quorum("clean", path, "--no-split", "--drop", "labels.errors", "--out", tmp_path / "clean").check_returncode()
@@ -128,6 +129,7 @@ def test_wrong_labels_are_new_against_a_baseline_that_skipped_the_check(tmp_path
 
 # Paraphrases
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [6000, pytest.param(210_000, marks=pytest.mark.slow(release=True))])
 def test_paraphrases_are_found_in_the_last_rows(check, rows):
     train, test = sentences(rows, words=40), sentences(200, 1, words=40)
@@ -157,6 +159,7 @@ def test_the_index_of_paraphrases_depends_on_neither_order_nor_threads(check):
     assert sorted(first["rows"].position) == sorted(len(table) - 1 - second["rows"].position)
 
 
+@pytest.mark.slow
 def test_texts_beyond_the_limit_are_named_and_the_others_are_searched(check, tmp_path):
     test = sentences(100, 1, words=40)
     train = sentences(900, words=40) + [reworded(text) for text in test]
@@ -170,6 +173,7 @@ def test_texts_beyond_the_limit_are_named_and_the_others_are_searched(check, tmp
     assert_lists(check("leakage.semantic", *options, "--thorough", **splits), range(100), "test")
 
 
+@pytest.mark.slow
 def test_cleaning_joins_paraphrases_that_the_index_finds(tmp_path):
     test = sentences(100, 1, words=40)
     train = sentences(6000, words=40) + [reworded(text) for text in test]
@@ -215,6 +219,7 @@ def shifted_stretch(check) -> dict:
     return stretch
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rows", [20_000, pytest.param(200_000, marks=pytest.mark.slow(release=True))])
 @pytest.mark.parametrize("generate", [readings, amounts, checkered, topics, answers])
 def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
@@ -244,6 +249,7 @@ def test_shifts_beyond_the_limit_are_named(check, tmp_path):
     assert "shifted targets in 15,000 of 20,000 rows" in found["headline"]
 
 
+@pytest.mark.slow
 def test_a_job_finds_a_shift_in_the_last_rows(tmp_path):
     table = with_shifted_targets(readings(20_000), range(19_700, 20_000))
     arguments = [*write_parts(tmp_path, {"train": table}, 2), "--checks", "labels.alignment"]

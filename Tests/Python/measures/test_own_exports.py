@@ -40,12 +40,14 @@ def test_the_leaks_are_found_whatever_columns_it_has(leaky, tmp_path, format):
     assert [check["verdict"] for check in report["checks"]] == ["fail", "fail"]
 
 
+@pytest.mark.slow
 def test_a_subfolder_holds_each_example_once(text_projects, tmp_path):
     measure(exported(text_projects["span"], "conll", tmp_path / "out") / "data", tmp_path / "report.json")
     inputs = json.loads((tmp_path / "report.json").read_text())["inputs"]
     assert sum(each["rows"] for each in inputs) == len(text_projects["span"].items)
 
 
+@pytest.mark.slow
 def test_a_format_that_it_cannot_read_is_refused(leaky, tmp_path):
     folder = exported(leaky, "mds", tmp_path / "out")
     for path in (folder, folder / "train"):

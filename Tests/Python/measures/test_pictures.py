@@ -86,6 +86,7 @@ def test_altered_copies_are_shown_beside_their_originals_and_exact_ones_are_left
             assert numpy.abs(numpy.asarray(preview, float) - numpy.asarray(expected)).mean() < 4, path
 
 
+@pytest.mark.slow
 def test_a_photograph_that_exif_turns_is_found_upright_and_as_it_was_stored(tmp_path):
     photographs, copies = {}, {}
     for orientation in range(2, 9):
@@ -98,6 +99,7 @@ def test_a_photograph_that_exif_turns_is_found_upright_and_as_it_was_stored(tmp_
     assert names(across) == {name: f"{name[0]}.jpg" for name in copies}
 
 
+@pytest.mark.slow
 def test_many_versions_of_one_picture_do_not_hide_each_other(tmp_path):
     versions = [scene(1).resize((width, 100)) for width in range(100, 118)]
     _, within, across = checks(embedded(tmp_path, train=versions[1:], test=versions[:1]))
@@ -120,6 +122,7 @@ def form(seed: int) -> Image.Image:
     return picture
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("make", [
     lambda: [Image.fromarray((digit * 15).astype("uint8")) for digit in load_digits().images[:600]],
     lambda: [chart(seed) for seed in range(200)],
@@ -134,6 +137,7 @@ def test_among_look_alikes_only_the_copy_is_found(tmp_path, make):
     assert [(each["row"], each["twin_row"]) for each in across["examples"]] == [(0, 0)] and not within["examples"]
 
 
+@pytest.mark.slow
 def test_broken_pictures_are_told_from_those_that_are_not_decoded(tmp_path):
     icon = Image.merge("LA", [Image.new("L", (200, 150), 255), chart(1)])
     cases = {
@@ -158,6 +162,7 @@ def test_broken_pictures_are_told_from_those_that_are_not_decoded(tmp_path):
     assert "12 images could not be compared" in within["summary"]
 
 
+@pytest.mark.slow
 def test_pictures_in_chats_are_compared_between_rows(tmp_path):
     def chat(*pictures):
         urls = ["data:image/png;base64," + base64.b64encode(encoded(each)).decode() for each in pictures]
@@ -169,12 +174,14 @@ def test_pictures_in_chats_are_compared_between_rows(tmp_path):
     assert [(each["row"], each["twin_row"]) for each in checks(tmp_path / "chats.jsonl")[1]["examples"]] == [(2, 1)]
 
 
+@pytest.mark.slow
 def test_a_distributed_job_says_that_the_checks_did_not_run(tmp_path):
     parts = write_parts(tmp_path, {"train": table(map(scene, range(3))), "test": table([scene(4)])}, parts=1)
     report = Job(tmp_path / "job").start(*parts, "--checks", CHECKS, "--buckets", 1).finish().report()
     assert ["only on one machine" in check["summary"] for check in report["checks"]] == [True] * 3
 
 
+@pytest.mark.slow
 def test_search_takes_a_picture(tmp_path):
     data, query = files(tmp_path, train=SCENES), tmp_path / "query.jpg"
     query.write_bytes(EDITS["askew.jpg"](scene(7)))
@@ -184,6 +191,7 @@ def test_search_takes_a_picture(tmp_path):
         quorum_data.search(data, picture=query)
 
 
+@pytest.mark.slow
 def test_listed_names_lead_to_pictures_in_class_folders_unless_they_are_ambiguous(tmp_path):
     labels = {name: "ab"[number % 2] for number, name in enumerate(SCENES)}
     write_folder(tmp_path, {f"{labels[name]}/{name}": picture for name, picture in SCENES.items()} | {
@@ -194,6 +202,7 @@ def test_listed_names_lead_to_pictures_in_class_folders_unless_they_are_ambiguou
     assert found["leakage.target"]["verdict"] in ("pass", "skipped")
 
 
+@pytest.mark.slow
 def test_a_missing_picture_is_not_taken_from_another_split(tmp_path):
     listing = "filename,label\n" + "".join(f"{name},a\n" for name in SCENES)
     write_folder(tmp_path, {f"train/{name}": picture for name, picture in SCENES.items()} | {

@@ -23,6 +23,7 @@ def sound(name, seed):
     return GENERATORS[name](Random(seed))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("name", GENERATORS)
 def test_sound_data_raises_no_alarm(name, seed, tmp_path):
@@ -31,6 +32,7 @@ def test_sound_data_raises_no_alarm(name, seed, tmp_path):
     assert {check: found["summary"] for check, found in alarms.items() if check != "stats.zipf"} == {}
 
 
+@pytest.mark.slow_variants("copied_rows-0", "target_in_the_input-0")
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_a_planted_fault_is_named(fault, seed, tmp_path):

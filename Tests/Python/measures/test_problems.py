@@ -27,6 +27,7 @@ def repaired(data):
     return data.parent / "clean"
 
 
+@pytest.mark.slow
 def test_all_copies_between_two_splits_are_one_problem(tmp_path):
     data = leaky(tmp_path)
     found = problems(data)
@@ -36,6 +37,7 @@ def test_all_copies_between_two_splits_are_one_problem(tmp_path):
     assert not problems(repaired(data))
 
 
+@pytest.mark.slow
 def test_every_format_has_the_same_problems(tmp_path):
     data = leaky(tmp_path)
     terminal = run(data, "--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md").stdout
@@ -55,12 +57,14 @@ def test_one_copy_fails_and_is_quoted_safely(tmp_path):
     assert not problems(data, "--examples", 0)[0]["quotes"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size, code", [(32, 0), (31, 1)])
 def test_a_problem_is_accepted_up_to_its_size(size, code, tmp_path):
     settings = settings_file(tmp_path, {"accept": [{"problem": "leakage.copies", "size": size, "reason": "Known."}]})
     assert ("outgrown" in run(leaky(tmp_path), "--settings", settings, expect=(code,)).stdout) == bool(code)
 
 
+@pytest.mark.slow
 def test_an_observation_still_stops_a_gate_that_names_its_check(tmp_path):
     data = leaky(tmp_path, exact=0, edited=0)
     for gate, severity in (("fail", "minor"), ("privacy.pii", "warn")):
@@ -69,6 +73,7 @@ def test_an_observation_still_stops_a_gate_that_names_its_check(tmp_path):
         assert report["gate"]["passed"] == (severity == "minor")
 
 
+@pytest.mark.slow
 def test_altered_images_fail_and_the_printed_repair_removes_them(tmp_path):
     for split, seeds, size in (("train", range(40), (160, 120)), ("test", range(34, 64), (120, 90))):
         for seed in seeds:

@@ -33,6 +33,7 @@ def test_integers_with_gaps_agree_with_pandas(file_name, tmp_path):
         assert profile["std"] == pytest.approx((column - offset).std(), rel=1e-6)
 
 
+@pytest.mark.slow
 def test_a_baseline_is_the_same_for_counted_and_tallied_integers(tmp_path):
     chance = random.Random(2)
     pandas.DataFrame({"delay": [chance.randint(-600, 600) for _ in range(ROWS)]}).to_parquet(tmp_path / "table.parquet")
@@ -41,6 +42,7 @@ def test_a_baseline_is_the_same_for_counted_and_tallied_integers(tmp_path):
     assert counted == tallied
 
 
+@pytest.mark.slow
 def test_repeated_times_keep_their_own_values(tmp_path):
     chance = random.Random(3)
     hours = pandas.Series(chance.choices(pandas.date_range("2026-01-01", periods=5000, freq="h"), k=ROWS))
@@ -51,6 +53,7 @@ def test_repeated_times_keep_their_own_values(tmp_path):
     assert parsed == stored
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cells, is_constant", [
     ([None, 7, 7, 7], True), ([7, 7, None, 8], False), ([0.5, None, 0.5], True), ([0.5, 0.5, 1.5], False),
     ([True, True, True], True), ([True, True, False], False)])
@@ -62,6 +65,7 @@ def test_a_constant_column_is_told_from_one_that_varies_late(cells, is_constant,
     assert any(each["column"] == "x" and each["single_value"] for each in listed) == is_constant
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("spell", [str, "{:.2f}".format], ids=["integers", "decimals"])
 def test_a_marker_and_an_empty_cell_give_the_same_column(spell, tmp_path):
     def report(marker):

@@ -103,6 +103,7 @@ FOLDERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("files, expected, topics", FOLDERS.values(), ids=FOLDERS)
 def test_a_folder_is_read_with_its_questions_and_init_confirms_that_reading(tmp_path, files, expected, topics):
     data = folder_of(tmp_path / "data", files)
@@ -157,6 +158,7 @@ def test_cleaning_joins_no_files_on_a_guess(tmp_path, name):
     assert measure(tmp_path / "out", *QUICK)["settings"]["columns"]["label"]["column"] == "label"
 
 
+@pytest.mark.slow
 def test_init_describes_a_folder_that_cannot_be_measured_yet(tmp_path):
     folder_of(tmp_path / "data", {"train.csv": TRAIN, "test.csv": [{"a": n, "b": n * n} for n in range(20)]})
     run(tmp_path / "data", expect=(2,))
@@ -165,6 +167,7 @@ def test_init_describes_a_folder_that_cannot_be_measured_yet(tmp_path):
     assert "data/{split}.csv" in text and "# This cannot be read yet" in text
 
 
+@pytest.mark.slow
 def test_naming_the_described_folder_again_keeps_the_description(tmp_path):
     data = folder_of(tmp_path / "data", FOLDERS["another name"][0])
     assert "No checks were run" in run(data, "--checks", "none").stdout
@@ -172,12 +175,14 @@ def test_naming_the_described_folder_again_keeps_the_description(tmp_path):
     assert "doubts" not in measure(data, "--settings", tmp_path / "quorum.yaml", *QUICK)
 
 
+@pytest.mark.slow
 def test_a_figure_beside_tables_is_not_the_dataset(tmp_path):
     data = folder_of(tmp_path, {name.removesuffix("l"): rows for name, rows in FOLDERS["tasks"][0].items()})
     (data / "overview.png").write_bytes(png(1))
     assert read(data) == FOLDERS["tasks"][1]
 
 
+@pytest.mark.slow
 def test_sentences_with_an_unknown_name_raise_a_question_that_an_option_answers(tmp_path):
     rows = [
         {"setting": texts(500 + n, 1)[0]["text"], "question": row["text"], "answer": texts(900 + n, 1)[0]["text"]}
@@ -188,6 +193,7 @@ def test_sentences_with_an_unknown_name_raise_a_question_that_an_option_answers(
     assert "doubts" not in measure(data, *QUICK, "--input", "setting,question")
 
 
+@pytest.mark.slow
 def test_lists_of_sentences_are_texts_and_no_labels(tmp_path):
     rows = [
         {column: [row["text"] for row in texts(first + 3 * n, 3)] for column, first in [("source", 0), ("target", 900)]}
@@ -201,6 +207,7 @@ def column(first):
     return [row["text"] for row in texts(first, 60)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "columns, expected",
     [
@@ -220,6 +227,7 @@ def test_roles_that_could_be_otherwise_raise_a_question(tmp_path, columns, expec
     assert [doubt["topic"] for doubt in measure(data, *QUICK).get("doubts", [])] == expected
 
 
+@pytest.mark.slow
 def test_subsets_with_the_same_columns_but_other_roles_raise_a_question(tmp_path):
     outcomes = {"a": ["won", "lost"] * 30, "b": ["won", "lost"] * 30, "c": [f"code {n}" for n in range(60)]}
     files = {
@@ -230,6 +238,7 @@ def test_subsets_with_the_same_columns_but_other_roles_raise_a_question(tmp_path
     assert [(doubt["topic"], doubt["columns"]) for doubt in doubts] == [("target", ["outcome"])]
 
 
+@pytest.mark.slow
 def test_the_answer_to_a_question_with_choices_is_its_label_and_its_category_is_not(tmp_path):
     rows = [
         {"question": text, "choices": [f"a{n}", f"b{n}"], "category": "xyz"[n % 3], "answer": "AB"[n % 2]}
@@ -245,6 +254,7 @@ def test_an_index_whose_numbers_repeat_hides_no_copies(tmp_path):
     assert measure(tmp_path, "--checks", "leakage.exact_overlap")["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_rules_from_files_that_may_be_wrong_start_as_comments(tmp_path):
     for name, has_rules in [("splits", True), ("years", False)]:
         text = init(folder_of(tmp_path / name, FOLDERS[name][0]), "--out", "-", cwd=tmp_path).stdout

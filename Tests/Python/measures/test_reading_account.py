@@ -39,6 +39,7 @@ def test_unread_data_fails_every_gate_and_is_not_cleaned(data, tmp_path):
     run_clean(data, "--settings", accepted, "--out", tmp_path / "out")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name, count, reason, verdict", [
     ("extra.csv", 1, "same_columns", "warn"), ("extra.json", 30, "same_columns", "fail"),
     ("dev.xml", 30, "unsupported", "fail"), ("dev.pkl", 1, "unsupported", "warn"),
@@ -63,6 +64,7 @@ def test_rows_that_start_with_a_hashtag_are_no_comments(tmp_path, start, count):
     assert inputs(write_folder(tmp_path, {"posts.tsv": start + lines})) == {"data": count}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name, width, verdict", [
     ("Feb", 3, "fail"), ("test", 2, "fail"), ("Codes", 2, "warn"), ("Notes", 1, "pass"),
 ])
@@ -116,6 +118,7 @@ def test_files_with_the_same_rows_are_never_joined(tmp_path, names):
 OTHER_TABLE = pd.DataFrame({"code": [f"c{n}" for n in range(30)], "town": "Oslo"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name, table, reason, verdict", [
     ("test_hard.csv", rows(105, 9), "repeated", "pass"),
     ("test_new.csv", rows(125, 9), "other_rows", "fail"),
@@ -143,6 +146,7 @@ def test_rows_decide_where_names_do_not(data, tmp_path, name, table, reason, ver
     assert_same_report(Job(tmp_path / "job").start(data, *QUICK).finish().report(), report)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("test, expected, verdict", [
     ("8\n9\n", {"train": 8, "test": 2}, "pass"), ("7\n8\n9\n", {"train": 8, "test": 3}, "fail"),
     ("8\n9\nlost\n", {"train": 8, "test": 2}, "warn"), ("8.png 0\n9.png 1\n", {"train": 8, "test": 2}, "warn"),
@@ -162,6 +166,7 @@ def test_a_second_separator_warns_until_one_is_named(tmp_path):
     assert measure(tmp_path, *QUICK, "--separator", ";")["verdict"] == "pass"
 
 
+@pytest.mark.slow
 def test_every_form_of_the_report_and_a_distributed_job_have_the_same_account(tmp_path):
     table = "price,label\n" + "".join(f"{n}.5,{'ab'[n % 2]}\n" for n in range(30))
     files = {"train.csv": table + "?,a\n,\n" + table, "test.csv": table + "* estimated\n", "<b>.csv": "a,b\n1,2\n3,4\n"}

@@ -23,6 +23,7 @@ from support.written_files import SYNTAXES, random_file
 SEEDS = range(quick_or_whole(3, 40))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("syntax", SYNTAXES)
 def test_every_line_is_a_row_or_has_a_reason(tmp_path, syntax, seed):
@@ -71,6 +72,7 @@ def write_typed(rows: list[dict], path: Path) -> list[dict]:
     return rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(1, 10)))
 @pytest.mark.parametrize("clean_format", ["input", "standard"])
 def test_cleaning_keeps_values_and_types_in_every_format_that_the_reader_lists(tmp_path, clean_format, seed):
@@ -99,6 +101,7 @@ FOLDERS = LAYOUTS | {
 STRAYS = ["LICENSE", "score.pl", "docs/figure.png", "vectors.npy", "old.zip", "notes.md", "labels.xml", "run.sh"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("layout", FOLDERS)
 def test_every_file_is_read_or_has_a_reason(tmp_path, layout):
     files = FOLDERS[layout] | dict.fromkeys(Random(layout).sample(STRAYS, 4), "x")

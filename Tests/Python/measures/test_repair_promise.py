@@ -35,6 +35,7 @@ def read(path):
         return list(csv.DictReader(file))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("generate, inject, check, options", [
     (classes, copied_rows, "leakage.exact_overlap", []),
     (pairs, copied_rows, "leakage.exact_overlap", []),
@@ -48,6 +49,7 @@ def test_a_printed_repair_passes_its_check(generate, inject, check, options, tmp
     assert by_id(measure(tmp_path / "clean", *roles, *options, "--checks", check))[check]["verdict"] == "pass"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("generate, inject, check, options", [
     (groups, groups_in_both_splits, "leakage.group", ["--group", "nr"]),
     (series, shuffled_series, "leakage.time", TIME),
@@ -100,6 +102,7 @@ def with_near_copies(test_label):
     return replace(data, test=test)
 
 
+@pytest.mark.slow
 def test_the_printed_repair_leaves_held_out_rows_where_they_are(tmp_path):
     data = with_near_copies(lambda label: label)
     command = repair(run(*data.write(tmp_path / "data")).stdout)
@@ -109,12 +112,14 @@ def test_the_printed_repair_leaves_held_out_rows_where_they_are(tmp_path):
     assert len(read(tmp_path / "clean/train.csv")) == len(data.train) - 4
 
 
+@pytest.mark.slow
 def test_no_repair_is_offered_while_a_failure_about_labels_stands(tmp_path):
     arguments = with_near_copies(lambda _: "renamed").write(tmp_path / "data")
     assert repair(run(*arguments, expect=(1,)).stdout) is None
     assert {problem["repair"] for problem in measure(*arguments)["problems"]} == {"leaves"}
 
 
+@pytest.mark.slow
 def test_a_shift_of_labels_that_is_only_an_observation_does_not_hide_the_repair(tmp_path):
     data = texts(Random(1))
     common = data.train[0]["label"]
@@ -135,6 +140,7 @@ def test_the_repair_promises_nothing_about_a_held_out_split(tmp_path):
     assert [problem["repair"] for problem in problems] == ["reduces", "leaves"]
 
 
+@pytest.mark.slow
 def test_the_printed_repair_keeps_what_the_settings_accept(tmp_path):
     data = with_near_copies(lambda label: label)
     arguments = replace(data, train=data.train + data.train[-80:]).write(tmp_path / "data")

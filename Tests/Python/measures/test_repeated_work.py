@@ -43,6 +43,7 @@ def test_a_default_report_parses_and_sorts_each_number_once(numbers, work):
     assert counts["encodedCells"] <= cells, counts
 
 
+@pytest.mark.slow
 def test_parquet_dictionaries_and_times_are_not_parsed_again(work, tmp_path):
     rows = 10 * ROWS
     table = pandas.DataFrame({"plan": ["basic", "family"] * (rows // 2),
@@ -53,12 +54,14 @@ def test_parquet_dictionaries_and_times_are_not_parsed_again(work, tmp_path):
     assert work()["typedCells"] < rows / 2 and work()["encodedCells"] < 1.5 * rows, work()
 
 
+@pytest.mark.slow
 def test_a_file_is_hashed_only_for_an_output_that_records_it(numbers, work, tmp_path):
     for options, hashed in [(["--rows", tmp_path / "rows"], 0), (["--markdown", "-"], 1)]:
         run(numbers, "--checks", "duplicates.exact", *options)
         assert work()["hashedFiles"] == hashed
 
 
+@pytest.mark.slow
 def test_checks_share_the_words_of_a_column(work, tmp_path):
     chance = random.Random(2)
     texts = [" ".join(f"word{chance.randrange(300)}" for _ in range(8)) for _ in range(ROWS)]
@@ -68,6 +71,7 @@ def test_checks_share_the_words_of_a_column(work, tmp_path):
     assert ROWS <= work()["segmentedTexts"] < 1.7 * ROWS
 
 
+@pytest.mark.slow
 def test_an_imported_row_is_converted_once(site, work, tmp_path):
     team = Team(site, [], tasks=0)
     (tmp_path / "items.csv").write_text("text\n" + "".join(f"Text {number}\n" for number in range(ROWS)))
@@ -75,6 +79,7 @@ def test_an_imported_row_is_converted_once(site, work, tmp_path):
     assert work()["importedRows"] == ROWS and work()["statements"] < ROWS / 10
 
 
+@pytest.mark.slow
 def test_statements_of_a_label_cycle(work, tmp_path):
     def counts(cycles):
         with running_site(tmp_path / f"data-{cycles}") as site:

@@ -50,6 +50,7 @@ def test_rewordings_are_found_with_the_similarity_of_scikit_learn(check):
     assert set(rows[rows.surplus].split) == {"test"} and len(rows) == 20
 
 
+@pytest.mark.slow
 def test_texts_that_all_resemble_their_class_are_no_rewordings(check):
     intents = [texts(40, intent, VOCABULARY[20 * intent :][:20], words=25) for intent in range(5)]
     train, test = ([text for each in intents for text in each[part]] for part in (slice(30), slice(30, None)))
@@ -57,6 +58,7 @@ def test_texts_that_all_resemble_their_class_are_no_rewordings(check):
     assert pairs(check(train=[reworded(TEST[0]), *train], test=[TEST[0], *test])) == [(0, 0)]
 
 
+@pytest.mark.slow
 def test_numbers_must_agree(check):
     numbers = [("12 and 1,500", "twelve 1500"), ("2.5 30", "2,5 ٣٠"), ("17,000 48", "17k"), ("12 30 7", "14 25 7")]
     test = [f"{text} {own}" for text, (own, _) in zip(TEST, numbers, strict=False)]
@@ -64,18 +66,21 @@ def test_numbers_must_agree(check):
     assert pairs(check(train=train + TRAIN, test=test)) == [(0, 0), (1, 1), (2, 2)]
 
 
+@pytest.mark.slow
 def test_several_rewordings_and_their_copies_do_not_hide_each_other(check):
     train = [reworded(TEST[0], seed) for seed in range(4)] * 5 + TRAIN
     rows = check(train=train, test=TEST)["rows"]
     assert rows[rows.split == "train"].position.tolist() == list(range(20)) and rows.group.nunique() == 1
 
 
+@pytest.mark.slow
 def test_copies_are_left_to_the_checks_that_fail_them(check):
     tables = {"train": [TEST[0], TEST[1] + " indeed", reworded(TEST[2]), *TRAIN], "test": TEST}
     assert pairs(check(**tables)) == [(2, 2)]
     assert pairs(check(name="leakage.near_overlap", **tables)) == [(0, 0), (1, 1)]
 
 
+@pytest.mark.slow
 def test_another_question_about_a_passage_is_no_rewording(check):
     questions = texts(300, "questions", words=30)
     train = {"context": [TEST[0], reworded(TEST[1]), *TRAIN], "question": questions[50:252]}
@@ -84,6 +89,7 @@ def test_another_question_about_a_passage_is_no_rewording(check):
     assert pairs(found) == [(1, 1)]
 
 
+@pytest.mark.slow
 def test_the_prompts_of_chats_are_compared_with_a_benchmark(check):
     chats = [[{"role": "user", "content": text}, {"role": "assistant", "content": "Gladly."}]
              for text in [TEST[0], reworded(TEST[7]), *TRAIN]]
@@ -91,12 +97,14 @@ def test_the_prompts_of_chats_are_compared_with_a_benchmark(check):
     assert (found["verdict"], pairs(found)) == ("warn", [(1, 7)])
 
 
+@pytest.mark.slow
 def test_texts_without_spaces(check):
     letters = {ord(letter): 0x4E00 + 7 * ord(letter) for letter in string.ascii_lowercase} | {ord(" "): None}
     train, test = ([text.translate(letters) for text in each] for each in ([reworded(TEST[0]), *TRAIN], TEST))
     assert pairs(check("--text", "text", train=train, test=test)) == [(0, 0)]
 
 
+@pytest.mark.slow
 def test_duplicates_do_not_depend_on_the_order_or_the_threads(check):
     train = TRAIN + [reworded(text, seed) for text in TRAIN[:5] for seed in range(2)]
     found = []
@@ -108,10 +116,12 @@ def test_duplicates_do_not_depend_on_the_order_or_the_threads(check):
     assert found[0] == found[1]
 
 
+@pytest.mark.slow
 def test_too_few_texts_are_no_pass(check):
     assert check(train=TRAIN[:4], test=TEST[:4])["verdict"] == "skipped"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("offset", [0, 3], ids=["spread", "close together"])
 def test_vectors_find_pairs_without_common_words(check, offset):
     dice = numpy.random.default_rng(1)
@@ -135,11 +145,13 @@ def test_the_approximate_search_finds_planted_pairs(check):
     assert len(found) >= 196 and {abs(row - twin) for row, twin in found} == {200}
 
 
+@pytest.mark.slow
 def test_a_table_without_texts_is_measured_without_the_model(tmp_path):
     (tmp_path / "a.csv").write_text("x,y\n1,2\n3,4\n")
     assert "--embed is not used" in run(tmp_path / "a.csv", "--embed", "some/model").stderr
 
 
+@pytest.mark.slow
 def test_texts_that_are_equally_alike_count_once_each(check):
     vectors = numpy.random.default_rng(3).normal(size=(300, 64))
     for family in range(10):

@@ -140,6 +140,7 @@ def test_text_functions_see_the_stored_cell(tmp_path):
     assert broken_rows(tmp_path, table, expected) == expected
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", FORMATS)
 @pytest.mark.parametrize("words", [1, 5], ids=["mostly numbers", "mostly words"])
 def test_a_word_compared_with_a_number_is_false(tmp_path, suffix, words):
@@ -173,6 +174,7 @@ def test_sums_do_not_pile_up_rounding_errors(tmp_path):
     assert failing_aggregates(tmp_path, table, conditions) == ["sum(share) > 1"]
 
 
+@pytest.mark.slow
 def test_a_distributed_job_and_cleaning_find_the_same_rows(tmp_path):
     start = datetime.datetime(2026, 3, 1, 10, tzinfo=datetime.UTC)
     india = datetime.timezone(datetime.timedelta(hours=5.5))
@@ -203,6 +205,7 @@ def random_expression(chance: random.Random, depth: int) -> str:
     return form.format(*(random_expression(chance, chance.randrange(depth)) for _ in range(3)))
 
 
+@pytest.mark.slow
 def test_expressions_over_integers_mean_what_they_do_in_sqlite(tmp_path):
     chance = random.Random(2)
     columns = ["a", "b", "c d", "end"]

@@ -153,6 +153,7 @@ def test_rules_about_splits(tmp_path):
     assert summary.startswith("warn: 'age' is outside its allowed range (at most 20)")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "settings",
     [
@@ -172,6 +173,7 @@ def test_a_rule_that_cannot_be_tested_fails_quickly(tmp_path, settings):
     )
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("sql", "problem"),
     [

@@ -62,6 +62,7 @@ def texts(tmp_path_factory):
     return folder, named | {("test", row): text for row, text in enumerate(test)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_nearest_texts_equal_brute_force(texts, seed):
     folder, rows = texts
@@ -105,6 +106,7 @@ def gower(row, table, ranges):
         return sums / counts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suffix", ["csv", "parquet"])
 def test_nearest_rows_equal_gowers_similarity(tmp_path, suffix):
     dice = numpy.random.default_rng(3)
@@ -124,6 +126,7 @@ def test_nearest_rows_equal_gowers_similarity(tmp_path, suffix):
     assert similarity[rows] == pytest.approx([example["similarity"] for example in found["examples"]])
 
 
+@pytest.mark.slow
 def test_a_recording_is_found_in_other_clothes(tmp_path):
     recordings = [path for path in sorted(SOUNDS.glob("*.wav")) if soundfile.info(path).duration > 1.5][:12]
     listed(tmp_path / "train.csv", recordings[:8], label=["x"] * 8)
@@ -134,6 +137,7 @@ def test_a_recording_is_found_in_other_clothes(tmp_path):
     assert search(tmp_path, "--sound", recordings[2])["examples"][0]["similarity"] == 1
 
 
+@pytest.mark.slow
 def test_nothing_alike_and_wrong_searches_are_told(texts, tmp_path):
     folder, _ = texts
     assert search(folder, "--text", "text", "--for", "zzzzzzzzzzzz", expect=(1,))["examples"] == []

@@ -14,6 +14,7 @@ from support.shapes import by_id
 LOWERED = {"leakage.exact_overlap": {"max_comparisons": 10}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("check", [
     "integrity.outliers", "integrity.values", "leakage.oversampling", "leakage.parts",
     pytest.param("integrity.series", marks=pytest.mark.slow(release=True))])
@@ -23,6 +24,7 @@ def test_a_job_finds_a_fault_in_the_last_rows_as_one_machine_does(tmp_path, chec
     assert checks[check]["verdict"] in ("warn", "fail") and not checks[check]["not_searched"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("make", "rows", "omitted"), [
     (table, 150, None), (table, 300, "odd batches of rows"),
     (texts, 300, "paraphrases; texts unlike the rest; odd batches of rows")])
@@ -34,6 +36,7 @@ def test_the_headline_of_a_job_names_only_the_searches_that_apply(tmp_path, make
     assert headline.partition("Not searched in a distributed job: ")[2] == (f"{omitted}." if omitted else "")
 
 
+@pytest.mark.slow
 def test_thorough_lifts_a_limit_in_a_job(tmp_path):
     (tmp_path / "thresholds.yaml").write_text(json.dumps({"leakage.reference": {"max_bytes": 10}}))
     splits = {"train": joined(texts(100), texts(50, 1)[-FEW:]), "reference": texts(50, 1)}
@@ -42,6 +45,7 @@ def test_thorough_lifts_a_limit_in_a_job(tmp_path):
     assert checks["leakage.reference"]["values"]["splits"][0]["rows"] == FEW
 
 
+@pytest.mark.slow
 def test_python_and_the_pages_name_a_gap():
     splits = crowded_copies().splits
     report = quorum_data.measure(**splits, checks="leakage.exact_overlap", thresholds=LOWERED)
@@ -77,6 +81,7 @@ def test_items_that_consist_of_a_template_are_found(tmp_path):
     assert (check["verdict"], check["values"]["splits"][0]["rows"]) == ("fail", 3)
 
 
+@pytest.mark.slow
 def test_texts_from_one_template_are_only_a_minor_note_without_a_gap(tmp_path):
     templates = sentences(12, 9, words=40)
     splits = {

@@ -42,6 +42,7 @@ def test_the_file_holds_the_options_and_options_override_it(tmp_path, data, monk
         run("--settings", settings, "--checks", "stats.labels", *option, expect=(0,))
 
 
+@pytest.mark.slow
 def test_a_file_in_the_data_is_never_picked_up(data, monkeypatch):
     write(orders(1, 400), data / "test.csv")
     settings_file(data, {"fail_on": "none"})
@@ -49,6 +50,7 @@ def test_a_file_in_the_data_is_never_picked_up(data, monkeypatch):
     assert "were used" not in run(".", "--checks", "leakage.exact_overlap", expect=(1,)).stdout
 
 
+@pytest.mark.slow
 def test_a_threshold_for_one_column_leaves_the_others(tmp_path):
     test = orders(2, 300, 1000)
     data = write_splits(
@@ -61,6 +63,7 @@ def test_a_threshold_for_one_column_leaves_the_others(tmp_path):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "message"),
     [
@@ -129,6 +132,7 @@ def test_init_fixes_the_guess(tmp_path, data):
     assert "no column 'churn'" in failures(lambda table: table.rename(columns={"churn": "left"}))["rules.required"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suffix", ["csv", "parquet", "jsonl"])
 def test_data_passes_its_own_rules_which_quote_nothing_private(tmp_path, suffix):
     random = numpy.random.default_rng(1)
@@ -170,6 +174,7 @@ def test_data_passes_its_own_rules_which_quote_nothing_private(tmp_path, suffix)
     assert {check["verdict"] for check in checks.values()} == {"pass"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source, split_column", [("all.csv", "split"), ("folder", None)])
 def test_init_names_a_split_column_only_if_it_divides_the_data(tmp_path, source, split_column):
     rows = {"train": "1,train\n2,train\n3,train\n", "test": "4,test\n5,test\n"}
@@ -183,6 +188,7 @@ def test_init_names_a_split_column_only_if_it_divides_the_data(tmp_path, source,
     assert [split["rows"] for split in report["inputs"]] == [3, 2]
 
 
+@pytest.mark.slow
 def test_init_does_not_change_how_chats_are_read(tmp_path):
     turns = [
         [{"role": "user", "content": f"Question {n}?"}, {"role": "assistant", "content": f"It is {n}."}]
@@ -199,6 +205,7 @@ def test_init_does_not_change_how_chats_are_read(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_rules_are_not_left_out_silently(tmp_path, data):
     settings = settings_file(tmp_path, {"checks": ["stats.columns"], "columns": {"age": {"max": 30}}})
     assert list(outcome(data, "--settings", settings)[1]) == ["rules.range"]

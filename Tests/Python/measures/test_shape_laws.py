@@ -26,6 +26,7 @@ def counts(report):
     return found
 
 
+@pytest.mark.slow_variants
 @each_kind
 def test_independent_splits_do_not_fail(tmp_path, kind):
     report = measure(*split_options(tmp_path, examples(kind, 120, 1), examples(kind, 60, 2)))
@@ -34,6 +35,7 @@ def test_independent_splits_do_not_fail(tmp_path, kind):
     assert not any(counts(report).values())
 
 
+@pytest.mark.slow_variants
 @each_kind
 def test_copied_test_rows_fail_at_any_share(tmp_path, kind):
     train, test = examples(kind, 100, 1), examples(kind, 100, 2)
@@ -43,6 +45,7 @@ def test_copied_test_rows_fail_at_any_share(tmp_path, kind):
         assert counts(report)["leakage.exact_overlap", "test"] == copied
 
 
+@pytest.mark.slow_variants
 @each_kind
 def test_data_that_was_oversampled_and_then_split_fails(tmp_path, kind):
     generator = random.Random(3)
@@ -78,6 +81,7 @@ def without_nulls(value):
     return [without_nulls(item) for item in value] if isinstance(value, list) else value
 
 
+@pytest.mark.slow_variants
 @each_kind
 def test_what_cleaning_writes_passes_and_loads_as_the_input_did(tmp_path, kind):
     train, test = examples(kind, 60, 1), examples(kind, 30, 2)

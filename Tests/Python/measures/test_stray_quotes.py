@@ -66,11 +66,13 @@ def test_stray_quote_is_read_as_pandas_reads_it(tmp_path, cell):
     assert f"line {line} of data.csv has a stray quote" in " ".join((result.stdout + result.stderr).split())
 
 
+@pytest.mark.slow
 def test_padding_after_a_stray_quote_is_kept(tmp_path):
     content = with_cell('"so"  it goes', column=1, separator=", ").replace(",,", ",")
     assert clean(tmp_path, content)[1] == by_pandas(content, skipinitialspace=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", range(3))
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
 def test_unclosed_quote_that_swallows_a_row_is_refused(tmp_path, column, end):
@@ -83,6 +85,7 @@ def test_unclosed_quote_that_swallows_a_row_is_refused(tmp_path, column, end):
     assert "line 22 (row 21)" in run(tmp_path / "data.csv", *CHECKS, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(12, 400)))
 def test_random_quotes_are_read_as_by_pandas_or_refused(tmp_path, seed):
     chance = Random(seed)
@@ -108,6 +111,7 @@ def test_random_quotes_are_read_as_by_pandas_or_refused(tmp_path, seed):
         assert any("\n" in cell for row in expected for cell in row) or len(expected) > len(rows), result.stderr
 
 
+@pytest.mark.slow
 def test_rows_swallowed_in_a_tab_separated_file_fail_the_report(tmp_path):
     rows = lines(Random(1))
     rows[3][0] = '"a\tb"'
@@ -117,6 +121,7 @@ def test_rows_swallowed_in_a_tab_separated_file_fail_the_report(tmp_path):
     assert check["verdict"] == "fail" and "line 22 of" in check["summary"]
 
 
+@pytest.mark.slow
 def test_warning_names_the_shard_also_in_a_distributed_job(tmp_path):
     (tmp_path / "train-0.csv").write_text(text(lines(Random(2))))
     (tmp_path / "train-1.csv").write_text(with_cell(STRAY))
@@ -127,6 +132,7 @@ def test_warning_names_the_shard_also_in_a_distributed_job(tmp_path):
     assert_same_report(Job(tmp_path / "job").start(*arguments).finish().report(), report)
 
 
+@pytest.mark.slow
 def test_import_notes_a_stray_quote(site):
     project = site.create_project("Stray quotes", kind="classification", labels=["keep", "send"])
     content = with_cell(STRAY).replace("answer", "topic", 1)

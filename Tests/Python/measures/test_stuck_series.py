@@ -32,6 +32,7 @@ def test_nights_steps_and_set_points_are_rests(tmp_path):
     assert finding(readings(), tmp_path / "a.csv")["verdict"] == "pass"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_shuffled", [False, True])
 def test_a_stuck_sensor_is_found_in_any_order_of_rows(tmp_path, is_shuffled):
     frame = readings()
@@ -40,10 +41,12 @@ def test_a_stuck_sensor_is_found_in_any_order_of_rows(tmp_path, is_shuffled):
     assert (found["verdict"], found["summary"]) == ("warn", "'heat' keeps the value 33.3 for 40 rows of data")
 
 
+@pytest.mark.slow
 def test_several_series_in_one_table_are_skipped(tmp_path):
     assert finding(pandas.concat([readings()] * 2), tmp_path / "a.csv")["verdict"] == "skipped"
 
 
+@pytest.mark.slow
 def test_a_stretch_that_spans_two_parts(tmp_path):
     frame = readings()
     frame.loc[293:306, "heat"] = 33.3

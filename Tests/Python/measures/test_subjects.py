@@ -21,6 +21,7 @@ def check_ids():
     return [line.split("\t")[0] for line in lines]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case.check}-{case.subject[:20]}")
 def test_a_problem_names_its_subject_and_has_its_tier(case, tmp_path):
     (tmp_path / "data").mkdir()
@@ -49,6 +50,7 @@ def test_the_index_of_the_manual_has_every_id(check_ids):
     assert [name for name in check_ids + PROBLEM_IDS if f"`{name}`" not in index] == []
 
 
+@pytest.mark.slow
 def test_every_id_is_accepted_wherever_an_id_is_taken(check_ids, tmp_path):
     ids, data = check_ids + PROBLEM_IDS, REPOSITORY / "examples/reviews.csv"
     settings = tmp_path / "quorum.yaml"

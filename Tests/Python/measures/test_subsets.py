@@ -39,6 +39,7 @@ def test_each_subset_gets_the_report_that_it_gets_alone(data):
     assert (report["verdict"], report["subsets"]["bakery"]["verdict"] == "fail") == ("fail", False)
 
 
+@pytest.mark.slow
 def test_a_recurring_problem_is_listed_once_in_every_form(data, tmp_path):
     for name in ("bakery", "grocer"):
         leak(data, name, name)
@@ -57,6 +58,7 @@ def test_a_recurring_problem_is_listed_once_in_every_form(data, tmp_path):
     assert len(pandas.read_csv(tmp_path / "rows/grocer/leakage.exact_overlap.csv")) == 12
 
 
+@pytest.mark.slow
 def test_the_name_of_a_subset_stays_text(tmp_path):
     data = shops(tmp_path / "data", ["<b>bold", "it's $(here)", "plain"])
     text = run(data, *QUICK, "--html", tmp_path / "r.html").stdout
@@ -72,11 +74,13 @@ def test_an_unreadable_subset_is_an_error_and_the_others_are_reported(data):
     assert list(report["subsets"]) == ["bakery", "grocer"] and report["unreadable"][0]["subset"] == "florist"
 
 
+@pytest.mark.slow
 def test_a_glob_selects_subsets_and_a_wrong_name_is_refused(data):
     assert list(read(data, "--subset", "*r*r*", "--subset", "bakery")) == ["bakery", "grocer"]
     assert "did you mean 'grocer'" in run(data, "--subset", "grocr", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_rows_of_another_subset_are_a_note_unless_the_subsets_train_one_model(data, tmp_path):
     leak(data, "florist", "bakery")
     report = json.loads(run(data, *QUICK, "--json", "-", expect=(0,)).stdout)
@@ -87,6 +91,7 @@ def test_rows_of_another_subset_are_a_note_unless_the_subsets_train_one_model(da
     assert read(tmp_path / "out") == {name: {"train": 54 if name == "bakery" else 60, "test": 20} for name in NAMES}
 
 
+@pytest.mark.slow
 def test_variants_are_never_compared(data, tmp_path):
     leak(data, "florist", "bakery")
     variants = settings_file(tmp_path, PATTERN.replace("subset", "variant") + "together: true\n")
@@ -113,6 +118,7 @@ def test_cleaning_writes_all_subsets_or_none(data, tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["data"]
 
 
+@pytest.mark.slow
 def test_cleaning_divides_no_subset(tmp_path):
     data = folder_of(
         tmp_path / "data", {f"{name}.csv": texts(1000 * n, 40) + texts(1000 * n, 2) for n, name in enumerate(NAMES)}
@@ -122,6 +128,7 @@ def test_cleaning_divides_no_subset(tmp_path):
     assert {len(splits) for splits in read(tmp_path / "out").values()} == {1}
 
 
+@pytest.mark.slow
 def test_a_baseline_knows_each_subset(data, tmp_path):
     def failures():
         return outcome(data, *QUICK, "--compare", tmp_path / "baseline.json", "--fail-on", "new")[1]
@@ -153,6 +160,7 @@ def test_an_acceptance_covers_only_its_subsets(data, tmp_path):
     assert failures("bakery")["leakage.exact_overlap"].startswith("grocer") and not failures('"*"')
 
 
+@pytest.mark.slow
 def test_a_card_keeps_its_default_and_offers_its_configurations_as_subsets(data):
     card(
         data,
@@ -164,6 +172,7 @@ def test_a_card_keeps_its_default_and_offers_its_configurations_as_subsets(data)
     assert list(read(data, "--subset", "*")) == NAMES
 
 
+@pytest.mark.slow
 def test_earlier_settings_and_baselines_pool_the_subsets_and_warn(data, tmp_path):
     files = ["--train", data / "*/train.csv", "--test", data / "*/test.csv"]
     run(*files, *QUICK, "--write-baseline", tmp_path / "baseline.json")
@@ -178,6 +187,7 @@ def test_earlier_settings_and_baselines_pool_the_subsets_and_warn(data, tmp_path
         ]
 
 
+@pytest.mark.slow
 def test_a_search_says_that_it_pools_subsets_and_never_takes_one_for_all(data, tmp_path):
     def search(folder, *options):
         command = [quorum_binary(), "search", folder, "--for", texts(2000, 1)[0]["text"], *options]

@@ -76,6 +76,7 @@ def test_a_user_rates_an_item_in_one_split_only(tmp_path):
     assert not problems(ratings(purchases[:2000], purchases[2000:]), *only)
 
 
+@pytest.mark.slow
 def test_chats_have_the_same_findings_in_csv_and_json_lines(tmp_path):
     rows = completions(2600)
     for row in rows[::20]:
@@ -134,6 +135,7 @@ def test_a_run_of_one_label_is_no_shift(tmp_path):
     assert measure(dataset(tmp_path, train=shifted), "--checks", "labels.alignment")["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copies, verdict, dropped", [
     (0, "pass", "leakage.neighbours"), (25, "fail", "leakage.neighbours"), (25, "fail", "leakage.copies"),
 ])
@@ -150,6 +152,7 @@ def test_copies_that_differ_in_one_column_are_found(copies, verdict, dropped, tm
     assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
 
 
+@pytest.mark.slow
 def test_copies_that_differ_in_one_column_name_it(tmp_path):
     chance = Random(5)
     rows = pandas.DataFrame({name: [round(chance.random(), 4) for _ in range(16_000)] for name in "abcdefg"})

@@ -32,6 +32,7 @@ def with_shuffled_targets(data, split):
         data, **{split: [row | {data.target: source[data.target]} for row, source in zip(rows, sources, strict=True)]})
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("split", ["train", "test"])
 @pytest.mark.parametrize("generate, check", [
     (numbers, "labels.baseline"), (texts, "labels.baseline"), (pairs, "labels.alignment"),
@@ -116,6 +117,7 @@ def test_related_features_warn_only_if_one_is_the_target(tmp_path):
     assert "'tax'" in alarm(leaking, tmp_path, "pairs.correlation")["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("generate", [groups, pairs])
 def test_a_job_in_parts_gives_the_same_findings(generate, tmp_path):
     data = shifted(generate(Random(1)), 100, 1)

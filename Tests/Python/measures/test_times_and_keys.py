@@ -21,6 +21,7 @@ def moved(table, days):
     return table.assign(start=(table["start"].to_numpy("datetime64[D]") + days).astype(str))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("change, check, words", [
     (lambda table: table[table["start"] < "2024-10-15"], "times", "'start' ends earlier"),
     (lambda table: moved(orders(2, 1000), -19_723), "times", "now runs from 1970-01-01"),
@@ -35,6 +36,7 @@ def test_a_change_is_named(change, check, words, tmp_path):
     assert words in found[f"changes.{check}"]
 
 
+@pytest.mark.slow
 def test_a_later_delivery_and_a_repeat_by_chance_pass(tmp_path):
     cents = numpy.random.default_rng(1).permutation(500_000)
     after = moved(orders(2, 1000, 1000), 300).assign(cents=[*cents[1000:1999], cents[1000]])
@@ -49,6 +51,7 @@ def ruled(folder, settings):
     return [data, "--checks", "rules", "--settings", settings_file(folder, settings)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("condition, per_split, words", [
     ("max(day) >= date('now', '-2 days')", False, None),
     ("max(day) >= date('now', '-2 days')", True, "in train: max(day) is 2020-01-01"),
@@ -66,6 +69,7 @@ def test_aggregates(condition, per_split, words, tmp_path):
     assert words in failures["rules.aggregate"] if words else checks["rules.aggregate"]["verdict"] == "pass"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("condition, words", [
     ("price < 2 * avg(price)", "'price' stands outside"),
     ("max(price, 3) > 0", "'price' stands outside"),
@@ -78,6 +82,7 @@ def test_an_aggregate_that_could_pass_by_mistake_is_refused(condition, words, tm
     assert words in run(*ruled(tmp_path, {"rules": [{"aggregate": condition}]}), expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_foreign_keys(tmp_path):
     def refer(**reference):
         return ruled(tmp_path, {"columns": {"shop": {"references": reference}}})
@@ -90,6 +95,7 @@ def test_foreign_keys(tmp_path):
     assert "none.csv" in run(*refer(file="none.csv"), expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_long_keys_are_not_rounded(tmp_path):
     (tmp_path / "keys.csv").write_text("key\n12345678901234567890\n")
     (tmp_path / "data.csv").write_text("key\n12345678901234567890\n12345678901234567891\n")

@@ -31,6 +31,7 @@ def check(frame, **options):
     return quorum_data.measure(frame, checks=CHECK, **options)[CHECK]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("first", "last", "offset"), [(70, 119, 1), (0, 199, -1), (150, 199, 2)])
 def test_a_shift_is_named_even_if_splits_alternate_in_the_file(clips, first, last, offset):
     frame = clips.assign(split=["train", "test"] * 100)
@@ -41,11 +42,13 @@ def test_a_shift_is_named_even_if_splits_alternate_in_the_file(clips, first, las
     assert (found.verdict, shift["offset"], "below" in found.summary) == ("warn", offset, offset > 0)
 
 
+@pytest.mark.slow
 def test_chance_and_sorting_make_no_shift(clips):
     assert check(clips).verdict == check(clips.sort_values("text", key=lambda texts: texts.str.len())).verdict == "pass"
     assert check(clips.assign(text=clips.text.sample(frac=1, random_state=0).to_numpy())).values["shifts"] == []
 
 
+@pytest.mark.slow
 def test_paces_count_syllables_and_leave_out_tags(tmp_path):
     for seconds in (1, 20):
         soundfile.write(tmp_path / f"{seconds}.wav", np.random.default_rng(0).normal(0, 0.1, seconds * RATE), RATE)
@@ -55,6 +58,7 @@ def test_paces_count_syllables_and_leave_out_tags(tmp_path):
     assert found.rows.kind.to_dict() == {0: "too_fast", 1: "too_fast", 2: "too_slow"}
 
 
+@pytest.mark.slow
 def test_rows_are_judged_against_the_recognisers_usual_errors(clips, tmp_path):
     heard = clips.text.str.replace("[abc]", "z", regex=True).str.upper()
     assert check(clips.assign(pred_text=heard)).verdict == "pass"
@@ -67,6 +71,7 @@ def test_rows_are_judged_against_the_recognisers_usual_errors(clips, tmp_path):
     assert (deaf.verdict, len(deaf.rows), "too weak" in deaf.summary) == ("warn", 0, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", ["paths", "embedded", "segments"])
 def test_a_connected_recogniser_listens_once(tmp_path, layout):
     path, data = tmp_path / "tones.wav", tmp_path / "data.parquet"
@@ -86,6 +91,7 @@ def test_a_connected_recogniser_listens_once(tmp_path, layout):
             assert found.rows.position.tolist() == [2]
 
 
+@pytest.mark.slow
 def test_what_cannot_run_says_so(clips, tmp_path):
     clips.to_parquet(data := tmp_path / "data.parquet")
     assert "neither a column nor a file" in run(data, "--heard", "typo", expect=(2,)).stderr
@@ -94,6 +100,7 @@ def test_what_cannot_run_says_so(clips, tmp_path):
     assert (found["verdict"], "only on one machine" in found["summary"]) == ("skipped", True)
 
 
+@pytest.mark.slow
 def test_scrambled_transcripts_of_possible_pace_warn(clips):
     long = clips[clips.text.str.len() > 25]
     found = check(long.assign(text=long.text.sample(frac=1, random_state=0).to_numpy()))

@@ -57,6 +57,7 @@ def with_cell(value, suffix):
     return path
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", PRINTED)
 def test_printed_vectors(form):
     ROWS.assign(emb=list(map(PRINTED[form], VECTORS))).to_csv("data.csv", index=False)
@@ -70,6 +71,7 @@ def test_arrow_lists_of_fixed_size_in_several_batches(dtype):
     assert found("data.arrow", "--vectors", "emb") == PLANTED
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", ["csv", "jsonl", "parquet"])
 def test_the_column_is_hidden_from_checks_and_kept_by_cleaning(suffix):
     path = with_cell(None, suffix)
@@ -89,6 +91,7 @@ def test_cleaning_keeps_lists_that_cannot_be_copied_verbatim():
     assert numpy.allclose(numpy.stack(pandas.read_parquet("clean/test.parquet").emb), matrix(TEST))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("cell, suffix, message", [
     ([1.0, 2.0], "parquet", "has the size 2, but earlier ones have 48"),
     ([None] * 48, "parquet", "has a value that is NaN"),
@@ -152,6 +155,7 @@ def test_a_bad_file_is_explained(message):
     assert message in refusal("all.csv", "--vectors", "bad.npy")
 
 
+@pytest.mark.slow
 def test_damaged_headers_and_cells_end_in_a_report_or_an_error():
     generator = random.Random(38)
     pieces = [b"", b"9" * 20, b"np.)", *(bytes([byte]) for byte in b"\0\xff[](),' -.e09")]

@@ -32,6 +32,7 @@ def predictions(desk: Desk) -> dict[int, tuple]:
     return {task: tuple(rest) for task, *rest in rows_of(desk, query)}
 
 
+@pytest.mark.slow
 def test_a_training_records_how_many_of_its_texts_it_has_read(sqlite_team):
     desk = learning(sqlite_team)
     assert desk.call("GET", "classifier")["min_labels"] == desk.trained()["missing_labels"] == 100
@@ -48,6 +49,7 @@ def test_a_training_records_how_many_of_its_texts_it_has_read(sqlite_team):
     assert shares == sorted(set(shares)) and (shares[0], shares[-1]) == (0, 1) and len(shares) > 2
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_it_learns_from_random_tasks_then_offers_the_easy_ones(team):
     desk = learning(team, dispatch={"prefill": True})
@@ -81,6 +83,7 @@ def test_it_learns_from_random_tasks_then_offers_the_easy_ones(team):
         desk.offer(0.1, "built-in@2")
 
 
+@pytest.mark.slow
 def test_the_smallest_margin_is_served_first_and_new_tasks_get_predictions(sqlite_team):
     desk = learning(sqlite_team, 500)
     desk.complete_sample()
@@ -115,6 +118,7 @@ def test_it_never_learns_from_the_sample_gold_or_accepted_labels(sqlite_team):
     assert {label for task, (label, *_) in predictions(desk).items() if task not in accepted} == set(TOPICS[:2])
 
 
+@pytest.mark.slow
 def test_it_answers_each_single_label_question_that_a_form_asks(sqlite_team):
     class Triage(Desk):
         def answer(self, topic: str) -> dict:
@@ -137,6 +141,7 @@ def test_it_answers_each_single_label_question_that_a_form_asks(sqlite_team):
     assert all(("login" in label) == ("locked" in label) for label, *_ in predictions(desk).values())
 
 
+@pytest.mark.slow
 def test_it_needs_texts_with_labels_and_keeps_its_sample_and_its_name(sqlite_team):
     with pytest.raises(AssertionError, match="409.*needs texts and a question with one label"):
         Project(sqlite_team, kind="span").call("PUT", "classifier", {"features": "words"})
@@ -150,6 +155,7 @@ def test_it_needs_texts_with_labels_and_keeps_its_sample_and_its_name(sqlite_tea
     assert desk.call("GET", "classifier")["classifier"] is None
 
 
+@pytest.mark.slow
 def test_training_that_a_dead_worker_held_is_taken_up_again(sqlite_team):
     desk = learning(sqlite_team, 300)
     desk.site.sql(f"UPDATE classifier SET leased_until = 1, attempt = 7, is_requested = 0 WHERE project = {desk.id}")
@@ -177,6 +183,7 @@ def test_embeddings_are_computed_once_and_erased_with_their_tasks(sqlite_team):
     assert len(rows_of(desk, vectors)) == 196 == rows_of(desk, "SELECT COUNT(*) FROM task_vector WHERE ? > 0")[0][0]
 
 
+@pytest.mark.slow
 def test_the_tutorials_script_runs_the_whole_loop(sqlite_team, tmp_path):
     table = tmp_path / "tickets.csv"
     table.write_text("text,category\n" + "".join(f"{ticket.text},{ticket.truth}\n" for ticket in tickets(700)))

@@ -14,6 +14,7 @@ from support.server import wait_for
 from support.training import TINY, Voice, tiny_whisper
 
 
+@pytest.mark.slow
 def test_files_get_captions_under_their_own_names_and_are_deleted(tmp_path):
     tiny_whisper()
     with deployment(tmp_path, "postgres") as service:

@@ -127,6 +127,7 @@ def test_a_job_has_every_warning_that_the_command_gives_for_its_file(tmp_path, m
     assert str(tmp_path) not in json.dumps(files)
 
 
+@pytest.mark.slow
 def test_the_track_with_speech_is_taken_unless_the_uploader_chooses_one(tmp_path, talks):
     screen = screen_recording(tmp_path)
     found = talks.finished(screen, "screen.mkv")
@@ -145,6 +146,7 @@ def test_the_track_with_speech_is_taken_unless_the_uploader_chooses_one(tmp_path
             talks.add(screen, **query)
 
 
+@pytest.mark.slow
 def test_a_file_without_speech_is_transcribed_only_on_request(tmp_path, talks):
     tone = made(tmp_path, "tone.wav", "-af", "aeval=0.3*sin(2*PI*440*t)")
     assert talks.finished(tone)["cues"] == 0
@@ -155,6 +157,7 @@ def test_a_file_without_speech_is_transcribed_only_on_request(tmp_path, talks):
 # The length of lines
 
 
+@pytest.mark.slow
 def test_lines_are_divided_at_download_as_the_command_divides_them(tmp_path, model, talks):
     (path := tmp_path / "talk.wav").write_bytes(speech(sentences=8))
     job = talks.finished(path.read_bytes())["id"]
@@ -178,6 +181,7 @@ def test_lines_are_divided_at_download_as_the_command_divides_them(tmp_path, mod
             talks.call("GET", f"captions/{job}/file", **{field: value})
 
 
+@pytest.mark.slow
 def test_captions_of_earlier_releases_are_divided_from_their_cues(talks):
     job = talks.finished(speech())["id"]
     cues = [
@@ -214,6 +218,7 @@ def assert_unloaded(talks: Captions, model: CaptionModel) -> None:
     wait_for(lambda: not talks.stored("tmp/"), "the temporary files to be deleted")
 
 
+@pytest.mark.slow
 def test_waiting_files_load_their_model_once_while_projects_take_turns(model, talks):
     others = Captions(talks.service, "Others")
     first = hold(talks, model)
@@ -231,6 +236,7 @@ def test_waiting_files_load_their_model_once_while_projects_take_turns(model, ta
     assert_unloaded(talks, model)
 
 
+@pytest.mark.slow
 def test_another_model_replaces_the_loaded_one(model, talks):
     hold(talks, model)
     for seed, name in enumerate([TINY, BASE, BASE]):
@@ -240,6 +246,7 @@ def test_another_model_replaces_the_loaded_one(model, talks):
     assert_unloaded(talks, model)
 
 
+@pytest.mark.slow
 def test_a_files_audio_is_gone_while_its_model_transcribes_the_next(model, talks):
     content = speech(1)
     talks.add(content)
@@ -250,6 +257,7 @@ def test_a_files_audio_is_gone_while_its_model_transcribes_the_next(model, talks
     model.release()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mishap", ["cancel", "model error", "model killed"])
 def test_a_mishap_ends_only_its_own_file_and_keeps_nothing(model, talks, mishap):
     held = hold(talks, model, keep_recording="true")
@@ -271,6 +279,7 @@ def test_a_mishap_ends_only_its_own_file_and_keeps_nothing(model, talks, mishap)
     assert_unloaded(talks, model)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stop", ["kill", "restart"])
 def test_files_continue_after_their_server_stops(tmp_path, model, talks, stop):
     talks.add(screen_recording(tmp_path), "screen.mkv", language=HELD)
@@ -295,6 +304,7 @@ def verify(service) -> dict:
     return json.loads(quorum("media", "verify", "--json", "--data", service.data, *service.database).stdout)
 
 
+@pytest.mark.slow
 def test_a_recording_stays_only_if_chosen_and_is_stored_like_an_upload(service, talks):
     kept, other = speech(1), speech(2)
     assert not talks.finished(other)["keeps_recording"]
@@ -316,6 +326,7 @@ def test_a_recording_stays_only_if_chosen_and_is_stored_like_an_upload(service, 
     talks.add(other)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["delete", "expire", "erase speaker", "erase uploader", "purge"])
 def test_a_kept_recording_and_all_findings_go_with_their_captions(tmp_path, service, way):
     talks = Captions(service)
@@ -339,6 +350,7 @@ def test_a_kept_recording_and_all_findings_go_with_their_captions(tmp_path, serv
     service.assert_erased(MARKER)
 
 
+@pytest.mark.slow
 def test_retention_deletes_a_kept_recording_and_leaves_its_captions(service, talks):
     old, recent, elsewhere = speech(1), speech(2), speech(3)
     job = talks.finished(old, keep_recording="true")["id"]

@@ -72,6 +72,7 @@ def test_captions_become_drafts_and_missed_speech_comes_first(service):
     assert studio.file(job)["tasks"] == {"all": len(tasks), "settled": len(tasks)}
 
 
+@pytest.mark.slow
 def test_a_deleted_recording_is_asked_for_and_obeys_the_rules_for_uploads(service):
     studio = Studio(service, "Rules")
     job, path = studio.caption(talk(3)), "captions/{}/tasks".format
@@ -100,6 +101,7 @@ def test_a_deleted_recording_is_asked_for_and_obeys_the_rules_for_uploads(servic
         other.correct(other.caption(talk(3), keep_recording="true"))
 
 
+@pytest.mark.slow
 def test_a_label_replaces_only_its_own_draft_in_every_download(service):
     studio = Studio(service, "Downloads")
     job = studio.caption(talk(5))
@@ -131,6 +133,7 @@ def test_a_label_replaces_only_its_own_draft_in_every_download(service):
     assert [word for word in studio.words(job) if word.startswith("zqx")] == spoken
 
 
+@pytest.mark.slow
 def test_new_cuts_get_their_part_of_the_captions(service):
     studio = Studio(service, "Cuts", members={"ann": "annotator"})
     job = studio.caption(talk(6))
@@ -152,6 +155,7 @@ def test_new_cuts_get_their_part_of_the_captions(service):
     assert "places" in tasks[0] and drafted_words(tasks) == words == studio.words(job)
 
 
+@pytest.mark.slow
 def test_a_teams_label_arrives_with_its_quorum_and_counts_as_seen(service):
     studio = Studio(service, "Team", members={"ann": "annotator", "bo": "annotator"}, policy="2/3")
     source = service.upload(studio.root, talk(8), "first name.wav")["id"]
@@ -168,6 +172,7 @@ def test_a_teams_label_arrives_with_its_quorum_and_counts_as_seen(service):
     assert len(others) == studio.file(job)["tasks"]["all"] - 1 and task["id"] not in [each["id"] for each in others]
 
 
+@pytest.mark.slow
 def test_naming_captions_leases_only_their_tasks_whatever_was_held(service):
     def take(by: str = "lead", query: str = "") -> list[int]:
         served = service.call("POST", f"{studio.root}/assignments?take=10&{query}", by=by)
@@ -190,6 +195,7 @@ def test_naming_captions_leases_only_their_tasks_whatever_was_held(service):
         take(query=f"captions={Studio(service, 'Foreign').caption(talk(14))}")
 
 
+@pytest.mark.slow
 def test_captions_say_when_they_lack_their_recordings_corrections(service):
     studio = Studio(service, "Again")
     first, again, other = (studio.caption(talk(seed)) for seed in (16, 16, 17))
@@ -200,6 +206,7 @@ def test_captions_say_when_they_lack_their_recordings_corrections(service):
     assert not studio.correct(again)["lacks_corrections"] and "Mended." in studio.words(again)
 
 
+@pytest.mark.slow
 def test_the_archive_leaves_out_a_file_until_it_has_words(service):
     def archived() -> list[str]:
         archive = zipfile.ZipFile(io.BytesIO(studio.download("caption-archive?format=vtt")[1]))
@@ -214,6 +221,7 @@ def test_the_archive_leaves_out_a_file_until_it_has_words(service):
     assert archived() == ["talk.vtt", "unheard.vtt"]
 
 
+@pytest.mark.slow
 def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
     def runs() -> list[dict]:
         return studio.call("GET", "model/runs")["runs"]
@@ -228,6 +236,7 @@ def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
     assert runs()[0]["tasks"] == count
 
 
+@pytest.mark.slow
 def test_the_sample_is_served_without_drafts_and_says_so(service):
     studio = Studio(service, "Sample")
     studio.call("PUT", "sample", {"share": 0.5, "unit": "task"})
@@ -239,6 +248,7 @@ def test_the_sample_is_served_without_drafts_and_says_so(service):
     assert all(("suggestion" in task) != (task["id"] in drawn) for task in tasks)
 
 
+@pytest.mark.slow
 def test_the_tasks_play_the_captions_track_on_the_captions_clock(service, tmp_path):
     (tmp_path / "short.wav").write_bytes(recording(DIGITS[:3], 11))
     (tmp_path / "talk.wav").write_bytes(talk(11))
@@ -259,6 +269,7 @@ def test_the_tasks_play_the_captions_track_on_the_captions_clock(service, tmp_pa
         studio.correct(studio.caption(video, "talk.mkv", track=0))
 
 
+@pytest.mark.slow
 def test_captions_of_earlier_releases_are_corrected_from_their_cues(service):
     studio = Studio(service, "Earlier")
     job = studio.caption(talk(12))
@@ -275,6 +286,7 @@ def test_captions_of_earlier_releases_are_corrected_from_their_cues(service):
         studio.correct(unknown, talk(13))
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_corrected_trained_and_erased_words_are_nowhere(tmp_path, database):
@@ -308,6 +320,7 @@ def test_corrected_trained_and_erased_words_are_nowhere(tmp_path, database):
         assert not any(word in Path(service.server.log.name).read_text() for word in ("vwkmarker", "zqx"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_captions_last_as_long_as_their_tasks_and_retention_takes_every_copy_of_the_sound(tmp_path, database):
     with with_stand_in(tmp_path, database) as service:

@@ -43,6 +43,7 @@ def ollama(context: int, keeps: int, fingerprint: str | None = "fp_ollama"):
     return respond
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("context", "keeps", "fingerprint"), [
     (4096, 4096, "fp_ollama"), (4096, 2050, "fp_ollama"), (3333, 3333, "fp_ollama"),
     (4096, 4096, None), (3333, 1669, None),
@@ -58,12 +59,14 @@ def test_only_an_answer_to_a_prompt_that_was_cut_off_fails(tmp_path, context, ke
     assert "prompt_truncated" in str(summary) and "OLLAMA_CONTEXT_LENGTH" in str(summary)
 
 
+@pytest.mark.slow
 def test_a_length_of_prompt_is_checked_once_and_the_check_is_counted(tmp_path):
     summary, _, requests = predicted(ollama(4096, 4096), tmp_path, ["rain a", "rain b", "rain c"])
     assert counts(summary) == (3, 0, 0) and summary["usage"]["requests"] == len(requests) == 4
     assert limits(requests)[1] == 1
 
 
+@pytest.mark.slow
 def test_other_providers_are_not_asked_twice_without_a_sign(tmp_path):
     texts = [words(count) for count in (1, 700, 5200)] + [words(600, "雨")]
     _, answered, requests = predicted(ollama(100_000, 0, "fp_44709d6fcb"), tmp_path, texts)
@@ -88,6 +91,7 @@ def failed_generation(output: str) -> tuple:
     return 400, {"error": {"message": message, "code": "json_validate_failed", "failed_generation": output}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cut_off", [
     None, failed_generation("max completion tokens reached before generating a valid document"), failed_generation(""),
 ], ids=["finish_reason", "groq", "groq while thinking"])
@@ -100,24 +104,28 @@ def test_the_limit_of_tokens_starts_small_and_grows_for_a_model_that_thinks(tmp_
     assert all(request.json["response_format"]["type"] == "json_schema" for request in requests)
 
 
+@pytest.mark.slow
 def test_an_answer_that_never_ends_fails_without_raising_the_limit_for_others(tmp_path):
     summary, texts, requests = predicted(thinker(lambda text: 10**6 if text == "A" else 9), tmp_path, "AB", status=1)
     assert texts == ["B"] and "incomplete_response" in str(summary)
     assert len(requests) == 4 and limits(requests)[-1] == limits(requests)[0]
 
 
+@pytest.mark.slow
 def test_the_limit_does_not_grow_past_the_spending_limit(tmp_path):
     options = ["--price-output=1000000", "--spending-limit=500", "--no-reasons"]
     summary, _, requests = predicted(thinker(lambda _: 900), tmp_path, "A", *options, status=1)
     assert summary["stopped"]["code"] == "spending_limit" and len(requests) == 1
 
 
+@pytest.mark.slow
 def test_a_limit_that_is_set_is_sent_and_never_raised(tmp_path):
     model = thinker({"A": 15_000, "B": 25_000}.get)
     _, texts, requests = predicted(model, tmp_path, "AB", "--max-tokens=20000", status=1)
     assert texts == ["A"] and limits(requests) == [20_000, 20_000]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("status", [413, 429], ids=["groq", "openai"])
 def test_a_request_over_the_tokens_per_minute_fails_only_its_item(tmp_path, status):
     def respond(request):
@@ -132,6 +140,7 @@ def test_a_request_over_the_tokens_per_minute_fails_only_its_item(tmp_path, stat
     assert all({"temperature", "logprobs", "response_format"} <= set(request.json) for request in requests)
 
 
+@pytest.mark.slow
 def test_a_limit_that_the_account_cannot_have_is_not_asked_for_forever(tmp_path):
     def respond(request):
         if request.json["max_tokens"] > 3000:
@@ -142,6 +151,7 @@ def test_a_limit_that_the_account_cannot_have_is_not_asked_for_forever(tmp_path)
     assert "the server allows no more" in str(summary) and len(requests) == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("error", [
     {"code": "credit_balance_exhausted"}, {"code": "project_spend_limit_exceeded"},
     {"code": "organization_usage_limit_exceeded"}, {"code": None, "type": "insufficient_quota"},
@@ -151,6 +161,7 @@ def test_an_exhausted_account_stops_the_run(tmp_path, error):
     assert summary["stopped"]["code"] == "out_of_credit" and len(requests) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("odd", "response"), [("A", failed_generation("{oops")), ("B", (400, {"error": "No."}))])
 def test_what_one_item_needs_is_not_remembered_for_the_others(tmp_path, odd, response):
     def respond(request):
@@ -161,6 +172,7 @@ def test_what_one_item_needs_is_not_remembered_for_the_others(tmp_path, odd, res
     assert texts == list("ABC") and requests[-1].body == requests[0].body.replace(b'"A"', b'"C"')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "key", "header"), [
     ("/openai/deployments/tiny?api-version=2024-10-21", "0123abcd", "0123abcd"),
     ("/openai/deployments/tiny?api-version=2024-10-21", "eyJhbGciOiJSUzI1NiJ9.e30.c2ln", None),

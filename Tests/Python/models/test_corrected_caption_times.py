@@ -89,12 +89,14 @@ def test_a_corrected_loop_loses_the_models_times(correct):
     assert_on_speech(cues, recording)
 
 
+@pytest.mark.slow
 def test_words_that_replace_the_whole_draft_stay_out_of_the_silence(correct):
     recording = Recording(8, ALONE, 1)
     _, cues = correct(recording, evenly("Ewer curry lonely parson", *recording.spoken[0]), ALONE[1])
     assert_on_speech(cues, recording)
 
 
+@pytest.mark.slow
 def test_a_text_that_is_too_long_for_its_speech_stays_out_of_the_silence(correct):
     recording = Recording(8, ALONE, 1)
     [(start, end)] = recording.spoken
@@ -103,12 +105,14 @@ def test_a_text_that_is_too_long_for_its_speech_stays_out_of_the_silence(correct
     assert cues[0][0] == pytest.approx(start, abs=0.3)
 
 
+@pytest.mark.slow
 def test_words_for_an_empty_draft_go_on_the_speech(correct):
     recording = Recording(4, ALONE, 3, PASSWORD, 2)
     _, cues = correct(recording, [], f"{ALONE[1]} {PASSWORD[1]}")
     assert_on_speech(cues, recording)
 
 
+@pytest.mark.slow
 def test_a_missed_sentence_goes_on_its_speech(correct):
     recording = Recording(ALONE, 2, PASSWORD, 2, ALONE)
     heard = evenly(ALONE[1], *recording.spoken[0]) + evenly(ALONE[1], *recording.spoken[2])
@@ -117,6 +121,7 @@ def test_a_missed_sentence_goes_on_its_speech(correct):
     assert_on_speech(cues, recording)
 
 
+@pytest.mark.slow
 def test_a_name_takes_the_time_of_all_words_that_it_replaces(correct):
     recording = Recording(1, ALONE, 2)
     [(start, end)] = recording.spoken

@@ -79,6 +79,7 @@ def test_pass_rate_is_corrected_by_the_sample_and_sliced_by_a_column(service):
     assert project.call("GET", "model/report")["models"][0]["questions"] == [figures | {"slices": []}]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_report_counts_the_latest_verdicts_of_each_model(service):
     project = Graded(service, "Several models", replies(300))
@@ -101,6 +102,7 @@ def test_report_counts_the_latest_verdicts_of_each_model(service):
     assert pass_rate(reported["partial"])["value"] == pytest.approx(project.share("truth", items=drawn))
 
 
+@pytest.mark.slow
 def test_chosen_labels_give_no_figure_until_every_task_has_one(service):
     project = Graded(service, "Chosen", replies(120))
     items = list(project.rows)
@@ -117,6 +119,7 @@ def test_chosen_labels_give_no_figure_until_every_task_has_one(service):
     assert pass_rate(figures)["value"] == pytest.approx(project.share("truth"))
 
 
+@pytest.mark.slow
 def test_prefilled_and_accepted_labels_are_not_peoples(service):
     project = Graded(service, "Assisted", replies(150), dispatch={"prefill": True})
     assert all("suggestion" in task for task in project.serve(10))
@@ -131,6 +134,7 @@ def test_prefilled_and_accepted_labels_are_not_peoples(service):
     assert project.items(counted_for_model="judge") == []
 
 
+@pytest.mark.slow
 def test_unfinished_sample_counts_in_its_random_order(service):
     project = Graded(service, "Unfinished", replies(600))
     project.draw(0.3)
@@ -147,6 +151,7 @@ def test_unfinished_sample_counts_in_its_random_order(service):
     assert searched_cells(project, after) == cells(after)
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_discarded_and_erased_errors_widen_the_interval(service):
     rows = [row | {"group": row["id"]} for row in replies(800)]
@@ -170,6 +175,7 @@ def discard(project: Graded, **selection) -> dict:
     return project.call("POST", "task-actions", {"action": "discard"} | selection)
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.parametrize("removal", ["erase", "discard"])
 def test_a_file_that_leaves_is_no_loss_and_hides_none(service, removal):
@@ -209,6 +215,7 @@ def test_a_file_that_leaves_is_no_loss_and_hides_none(service, removal):
     assert project.figures()["sample"]["lost"] == 0
 
 
+@pytest.mark.slow
 def test_sample_that_has_lost_a_verdict_gives_no_figure(service):
     project = Graded(service, "Lost verdict", replies(600))
     project.label(project.draw(0.2))
@@ -226,6 +233,7 @@ def test_sample_that_has_lost_a_verdict_gives_no_figure(service):
     assert covers(pass_rate(project.figures()), project.share("truth", items=passed))
 
 
+@pytest.mark.slow
 def test_freezing_after_the_sample_has_grown_names_a_remedy_that_works(service):
     project = Graded(service, "Grown", [row | {"group": row["id"]} for row in replies(400)])
 
@@ -243,6 +251,7 @@ def test_freezing_after_the_sample_has_grown_names_a_remedy_that_works(service):
     assert freeze(seed=1)[0] == "sample"
 
 
+@pytest.mark.slow
 def test_whole_groups_widen_the_interval(service):
     rows = [row | {"id": f"{row['id']}x{copy}", "group": row["id"]} for row in replies(150) for copy in range(6)]
     estimates = {}
@@ -256,6 +265,7 @@ def test_whole_groups_widen_the_interval(service):
     assert covers(estimates["group"], project.share("truth"))
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_form_has_a_mean_rating_a_win_rate_and_a_conditional_share(service):
     generator, rows = random.Random(3), []
@@ -305,6 +315,7 @@ def test_form_has_a_mean_rating_a_win_rate_and_a_conditional_share(service):
             project.figures(**query)
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_changed_instructions_flatter_until_a_fair_test(service):
     project = Graded(service, "Fair test", replies(300), model=None)
@@ -338,6 +349,7 @@ def test_changed_instructions_flatter_until_a_fair_test(service):
     assert searched_cells(project, fair) == cells(fair)
 
 
+@pytest.mark.slow
 def test_tuned_instructions_flatter_under_any_name_and_the_first_under_none(service):
     project = Graded(service, "Renamed", replies(90), model=None)
     with ModelServer(project.answer_as_judge) as server:
@@ -361,6 +373,7 @@ def tune(project: Graded, items) -> None:
     project.judge("judge")
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_later_upload_alone_is_no_fair_test(service):
     project = Graded(service, "Later upload", replies(600))
@@ -379,6 +392,7 @@ def test_later_upload_alone_is_no_fair_test(service):
     assert covers(pass_rate(fair), project.share("truth"))
 
 
+@pytest.mark.slow
 def test_labels_from_before_the_draw_leave_the_rest_of_the_sample_fair(service):
     project = Graded(service, "Labeled before", replies(400))
     project.label(known := list(project.rows)[:100])
@@ -389,6 +403,7 @@ def test_labels_from_before_the_draw_leave_the_rest_of_the_sample_fair(service):
     assert (figures["flatters"], figures["uses_newer_labels"], figures["compared"]) == (False, True, len(rest))
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_correcting_labels_to_the_verdicts_improves_no_promise(service):
     project = Graded(service, "Revised", replies(600))
@@ -403,6 +418,7 @@ def test_correcting_labels_to_the_verdicts_improves_no_promise(service):
     assert preview["max_bad"] == after["kept"][0]["max_bad"] == before["kept"][0]["max_bad"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tasks, was_on, is_on", [("all", False, False), ("all", True, True), ("waiting", False, True)])
 def test_grading_run_takes_back_the_prefilling_that_connecting_turned_on(service, tasks, was_on, is_on):
     project = Graded(service, f"Prefill {tasks} {was_on}", replies(2), model=None, dispatch={"prefill": was_on})
@@ -412,6 +428,7 @@ def test_grading_run_takes_back_the_prefilling_that_connecting_turned_on(service
     assert service.call("GET", project.root)["dispatch"]["prefill"] == is_on
 
 
+@pytest.mark.slow
 def test_narrowing_predicts_the_new_tasks_and_the_width(service):
     project = Graded(service, "Narrowing", replies(1500), dispatch={"prefill": True})
     drawn = project.draw(0.1)
@@ -431,6 +448,7 @@ def test_narrowing_predicts_the_new_tasks_and_the_width(service):
         project.draw(0.5)
 
 
+@pytest.mark.slow
 def test_built_in_model_has_figures(service):
     rows = [row | {"id": f"r{n} {row['truth']['label']}ing"} for n, row in enumerate(replies(300))]
     project = Graded(service, "Built in", rows, model=None)
@@ -444,6 +462,7 @@ def test_built_in_model_has_figures(service):
     assert figures["compared"] == len(drawn) and not figures["may_know_labels"]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_person_and_judge_are_measured_alike_in_figures_and_quality(service):
     generator, rows = random.Random(5), replies(200)

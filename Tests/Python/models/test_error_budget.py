@@ -44,6 +44,7 @@ def test_an_offer_has_scipys_threshold_and_is_accepted_without_the_unticked_labe
     assert first["accepted"] + desk.accept(offer)["accepted"] == offer["tasks"]
 
 
+@pytest.mark.slow
 def test_further_looks_share_the_risk_and_a_repeated_one_is_free(sqlite_team):
     desk, drawn = measured(sqlite_team)
     sample = [desk.tickets[task] for task in drawn]
@@ -56,6 +57,7 @@ def test_further_looks_share_the_risk_and_a_repeated_one_is_free(sqlite_team):
     ]
 
 
+@pytest.mark.slow
 def test_all_acceptances_count_against_one_budget(team):
     desk, drawn = measured(team)
     first, rival = desk.offer(0.05), desk.offer(0.06)
@@ -98,6 +100,7 @@ def test_nothing_is_offered_without_the_evidence_and_a_refusal_is_no_look(sqlite
     assert desk.call("GET", "offers") == {"offers": [], "looks": 0}
 
 
+@pytest.mark.slow
 def test_a_model_that_is_newer_than_the_labels_needs_the_managers_word(sqlite_team):
     desk, _ = measured(sqlite_team, tickets(400))
     rows = [{"task": task, "label": ticket.truth, "score": 0.99} for task, ticket in desk.tickets.items()]
@@ -125,6 +128,7 @@ def test_suggestions_that_replace_others_are_not_judged_by_the_old_ones(team):
     assert desk.offer(0.1, independent=True)["tasks"] == 0
 
 
+@pytest.mark.slow
 def test_discarding_easy_tasks_outside_the_sample_does_not_flatter_the_rest(sqlite_team):
     desk, drawn = measured(sqlite_team, tickets(1200, lambda topic, _: 0.4 * (topic == TOPICS[-1])))
     easy = [task for task, ticket in desk.tickets.items() if ticket.truth != TOPICS[-1] and task not in drawn]
@@ -149,6 +153,7 @@ def test_an_offer_is_void_once_a_label_is_renamed_or_the_sample_changes(sqlite_t
             desk.accept(offer)
 
 
+@pytest.mark.slow
 def test_groups_are_the_units_and_a_large_one_is_not_taken_whole(sqlite_team):
     rows = tickets(1500, lambda *_: 0)
     for number, ticket in enumerate(rows):
@@ -181,6 +186,7 @@ class TwoQuestions(Desk):
         return {"topic": topic, "urgent": "yes" if topic == "login" else "no"}
 
 
+@pytest.mark.slow
 def test_the_bound_covers_every_question_of_a_form(sqlite_team):
     desk = TwoQuestions(sqlite_team, tickets(600))
     models = {"topic only": lambda topic: {"topic": topic}, "calm": lambda topic: {"topic": topic, "urgent": "no"}}

@@ -51,6 +51,7 @@ def test_classes_equal_scikit_learn_by_number_or_name(tmp_path):
     assert values(tmp_path / "test.parquet", ["wxyz"[number] for number in predicted]) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["labels", "indicators", "spans", "tags"])
 def test_sets_equal_scikit_learn(kind):
     truth, predicted = np.random.default_rng(3).integers(0, 2, (2, 60, 3))
@@ -68,6 +69,7 @@ def test_sets_equal_scikit_learn(kind):
         "macro_f1": metrics.f1_score(truth, predicted, average="macro")})
 
 
+@pytest.mark.slow
 def test_intervals_and_tests_draw_whole_groups():
     speaker = np.arange(600) // 20
     frame = labeled(600).assign(speaker=speaker)
@@ -88,6 +90,7 @@ def test_a_gain_that_comes_from_leaked_rows_is_shown():
         ["all", 100, "better"], ["not_leaked", 70, "unclear"], ["leaked", 30, "better"]]
 
 
+@pytest.mark.slow
 def test_only_the_slice_that_got_worse_is_named(tmp_path):
     dice = np.random.default_rng(4)
     frame = labeled(1200).assign(language=["<cy>"] * 50 + ["en"] * 1150, shop=[f"s{row % 40}" for row in range(1200)])
@@ -103,6 +106,7 @@ def test_only_the_slice_that_got_worse_is_named(tmp_path):
     assert "is not a report" in quorum("evaluate", *files, "--json", files[1]).stderr
 
 
+@pytest.mark.slow
 def test_small_slices_get_mcnemars_exact_test():
     frame = labeled(40).assign(text="", language=["cy"] * 20 + ["en"] * 20)
     models = {"base": answers(frame, frame.index < 1), "tuned": answers(frame, frame.index.isin(range(1, 11)))}
@@ -128,6 +132,7 @@ def test_predictions_that_do_not_match_are_never_passed_over():
         quorum_data.evaluate(frame[3:], full)
 
 
+@pytest.mark.slow
 def test_rows_in_another_order_are_matched_or_refused():
     frame = labeled(40)
     reverse = frame.assign(predicted_intent=answers(frame, np.arange(40) < 10))[::-1]
@@ -138,6 +143,7 @@ def test_rows_in_another_order_are_matched_or_refused():
         values(frame, reverse[["id", "predicted_intent"]].rename(columns={"id": "example"}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("recordings", "improved", "outcome"), [(4, 30, "better"), (4, 3, "unclear"), (6, 20, "unclear")])
 def test_few_recordings_are_compared_by_their_clips(recordings, improved, outcome):
@@ -150,6 +156,7 @@ def test_few_recordings_are_compared_by_their_clips(recordings, improved, outcom
     assert ("on these recordings" in result["conclusions"][0]) == (recordings < 6)
 
 
+@pytest.mark.slow
 def test_terms_count_only_where_they_were_said():
     test = pd.DataFrame({"text": ["Siobhán dips it in celadon.", "Celadon is green in New York", "我住在北京"]})
     heard = ["siobhán dips it in sell it on", "salad is green in new old york celadon", "我住在北京"]

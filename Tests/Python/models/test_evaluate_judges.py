@@ -60,6 +60,7 @@ def test_share_and_interval_equal_pandas_and_a_scipy_simulation():
     assert row["interval"] == pytest.approx(np.quantile(totals, [0.025, 0.975]) / len(frame), abs=0.001)
 
 
+@pytest.mark.slow
 def test_one_file_or_two_give_the_same_figures(tmp_path):
     frame = chats()
     expected = sampled(frame, slice="topic").figures.drop(columns="model")
@@ -79,6 +80,7 @@ def test_one_file_or_two_give_the_same_figures(tmp_path):
         assert all(f"{100 * value:.1f} %" in text for value in expected.value)
 
 
+@pytest.mark.slow
 def test_slices_are_corrected_separately_and_need_20_labels():
     frame = chats()
     frame.loc[frame.index % 25 == 0, "topic"] = "rare"
@@ -91,6 +93,7 @@ def test_slices_are_corrected_separately_and_need_20_labels():
     assert "takes 20 labeled rows" in repr(sampled(frame, 19))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("figure", "values", "kind"), [
     ("mean", {1: 1, 2: 2, 3: 3, 4: 4, 10: 10}, "rating"),
     ("win_rate", {"model_b": 0, "tie": 0.5, "model_a": 1}, None),
@@ -105,6 +108,7 @@ def test_mean_rating_and_win_rate(figure, values, kind):
     assert result.figures.query("figure == 'share'").value.sum() == pytest.approx(1)
 
 
+@pytest.mark.slow
 def test_numbers_in_a_csv_file_are_ratings_if_the_column_is_named_so(tmp_path):
     frame = chats(answers=(1, 2, 3), shares=None)
     frame["label"] = frame.label.where(frame.index < 200)
@@ -115,6 +119,7 @@ def test_numbers_in_a_csv_file_are_ratings_if_the_column_is_named_so(tmp_path):
     assert overall(ratings, None, "mean")["value"] == pytest.approx(stratified_mean(frame, frame.label))
 
 
+@pytest.mark.slow
 def test_intervals_cover_the_true_share():
     """Each slice is a population of its own, with another pass rate."""
     rates = np.linspace(0.02, 0.98, quick_or_whole(200, 1000))
@@ -127,11 +132,13 @@ def test_intervals_cover_the_true_share():
     assert len(rows) == len(rates) and covered >= stats.binom.ppf(0.01, len(rates), 0.95)
 
 
+@pytest.mark.slow
 def test_a_sample_of_only_passes_does_not_prove_that_all_pass():
     row = overall(sampled(chats(shares=(0, 1)), 100))
     assert row["value"] == 1 and row["interval"] == pytest.approx([0.965, 1], abs=0.002)
 
 
+@pytest.mark.slow
 def test_no_figure_unless_the_sample_is_declared_random():
     frame = chats()
     with pytest.warns(quorum_data.QuorumWarning, match="1,800 surplus"):
@@ -141,6 +148,7 @@ def test_no_figure_unless_the_sample_is_declared_random():
     assert "random" not in str(complete["notes"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["prediction", "topic"])
 def test_a_declared_sample_that_is_plainly_not_random_is_reported(column):
     frame = chats().sort_values(column, kind="stable")
@@ -149,6 +157,7 @@ def test_a_declared_sample_that_is_plainly_not_random_is_reported(column):
     assert "does not look random" in result.to_dict()["conclusions"][0]
 
 
+@pytest.mark.slow
 def test_drawn_rows_without_a_label_widen_the_interval():
     frame = chats(shares=(0.5, 0.5))
     truth = (frame.label == "pass").mean()
@@ -157,6 +166,7 @@ def test_drawn_rows_without_a_label_widen_the_interval():
     assert row["interval"][0] < truth < row["value"] - 0.1
 
 
+@pytest.mark.slow
 def test_a_judge_that_stopped_early_is_not_used():
     frame = chats()
     with pytest.warns(quorum_data.QuorumWarning, match="1,500, so the figures rest on people's labels alone"):
@@ -164,6 +174,7 @@ def test_a_judge_that_stopped_early_is_not_used():
     assert not row["uses_judge"] and row["value"] == pytest.approx((frame.label[:200] == "pass").mean())
 
 
+@pytest.mark.slow
 def test_whole_groups_widen_the_interval():
     frame = chats(400).loc[np.repeat(range(400), 5)].rename(columns={"id": "conversation_id"}).reset_index(drop=True)
     frame["id"] = frame.index
@@ -172,6 +183,7 @@ def test_whole_groups_widen_the_interval():
     assert grouped["value"] == single["value"] and width(grouped) / width(single) == pytest.approx(5**0.5, rel=0.1)
 
 
+@pytest.mark.slow
 def test_bad_input_is_refused_with_its_place():
     frame = chats(answers=("1", "2", "3"), shares=None)
     with pytest.raises(quorum_data.CommandError, match="no column 'theme' for all judged rows"):
@@ -183,6 +195,7 @@ def test_bad_input_is_refused_with_its_place():
         sampled(frame, kind="rating")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("classes", [3, 12])
 def test_recall_and_confusion_equal_scikit_learn(classes):
     frame = chats(600, answers=[f"Class {number:02}" for number in range(classes)], shares=None)
@@ -194,6 +207,7 @@ def test_recall_and_confusion_equal_scikit_learn(classes):
     assert ("Most frequent error" in result.to_html()) == (classes == 12)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", ["wide", "long"])
 def test_several_peoples_answers_give_labels_and_agreement(layout):
     frame, dice = chats(), np.random.default_rng(1)
@@ -213,6 +227,7 @@ def test_several_peoples_answers_give_labels_and_agreement(layout):
     assert quorum_data.evaluate(data, frame[["id", "prediction"]][:200]).to_dict()["agreement"] == [row]
 
 
+@pytest.mark.slow
 def test_a_models_labels_are_no_sample(tmp_path):
     frame = chats(300).assign(label_source=["people"] * 100 + ["model"] * 200)
     frame.to_csv(tmp_path / "export.csv", index=False)
@@ -222,6 +237,7 @@ def test_a_models_labels_are_no_sample(tmp_path):
     assert overall(corrected(frame.drop(columns="prediction"), frame[["id", "prediction"]]))["labeled"] == 100
 
 
+@pytest.mark.slow
 def test_one_table_can_hold_the_labels_and_the_verdicts():
     frame = chats()
     table = frame.assign(human=frame.label[:200]).drop(columns="label").rename(columns={"prediction": "verdict"})
@@ -231,6 +247,7 @@ def test_one_table_can_hold_the_labels_and_the_verdicts():
         quorum_data.evaluate(table, label="human")
 
 
+@pytest.mark.slow
 def test_slice_that_the_verdicts_lack_comes_from_the_file_of_all_rows():
     frame = chats()
     verdicts = frame[["id", "prediction"]]

@@ -42,6 +42,7 @@ def test_the_projects_models_are_compared_by_their_latest_predictions(site_on_ea
         evaluate(project, "models=base")
 
 
+@pytest.mark.slow
 def test_an_upload_scores_as_on_the_command_line_and_is_not_kept(site, project, tmp_path):
     (tmp_path / "new.csv").write_bytes(as_csv(TUNED[::-1]))
     done = quorum("evaluate", tmp_path / "new.csv", "--model", "base", "--json", "-",
@@ -52,6 +53,7 @@ def test_an_upload_scores_as_on_the_command_line_and_is_not_kept(site, project, 
     assert str(site.data) not in json.dumps(result) and not list(site.data.glob("tmp/*evaluation*"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("query, body, message", [
     ("", None, "from 1 to 10 models"),
     ("models=" + ",".join("abcdefghijk"), None, "from 1 to 10 models"),
@@ -67,6 +69,7 @@ def test_bad_input_is_refused_with_advice(project, query, body, message):
         evaluate(project, query, body)
 
 
+@pytest.mark.slow
 def test_accepted_labels_are_pointed_out_and_erased_examples_are_gone(site):
     project = create_evaluated_project(site, "Accepted", labeled=90)
     project.call("POST", "/acceptances", {"model": "tuned", "threshold": 0.5, "checked_share": 0})
@@ -86,6 +89,7 @@ def test_accepted_labels_are_pointed_out_and_erased_examples_are_gone(site):
     assert accepted == "Labels that were accepted from a model, and so favour it: 89"
 
 
+@pytest.mark.slow
 def test_whoever_saw_a_comparison_no_longer_answers_its_tasks(site):
     project = create_evaluated_project(site, "Blind", labeled=119)
     acceptance = project.call("POST", "/acceptances", {"model": "tuned", "threshold": 0.5, "checked_share": 0})
@@ -97,6 +101,7 @@ def test_whoever_saw_a_comparison_no_longer_answers_its_tasks(site):
     assert project.call("POST", "/assignments") is None
 
 
+@pytest.mark.slow
 def test_transcripts_of_recordings_get_a_word_error_rate(site):
     speech = site.create_project("Talks", policy="1/1")
     for seed in (1, 2):
@@ -109,6 +114,7 @@ def test_transcripts_of_recordings_get_a_word_error_rate(site):
     assert (result["scores"][0]["metric"], result["scores"][0]["value"]) == ("wer", 0.25)
 
 
+@pytest.mark.slow
 def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project.id}/model?version=v1#compare")
@@ -123,6 +129,7 @@ def test_the_page_compares_dropped_files_with_the_chosen_baseline(site, project,
     expect(page.get_by_role("group", name="language: de").locator("tbody tr")).to_have_count(5)
 
 
+@pytest.mark.slow
 def test_ratings_can_be_compared_as_classes(site):
     project = Project.create(site, "Stars", [], kind="rating", policy="1/1", scale={"lowest": 1, "highest": 5})
     add(project, "items", [{}] * 4)
@@ -136,6 +143,7 @@ def test_ratings_can_be_compared_as_classes(site):
         evaluate(project, "models=m&kind=stars")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind, labels, settings, right, wrong", [
     ("multilabel", ["x", "y"], {}, ["x", "y"], ["y"]),
     ("rating", [], {"scale": {"lowest": 1, "highest": 5}}, 4, 2),

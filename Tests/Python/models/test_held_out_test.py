@@ -95,6 +95,7 @@ def test_error_rates_of_whisper_tiny_equal_those_of_its_captions(tmp_path):
         assert_result_equals_captions(voice, training, held_out)
 
 
+@pytest.mark.slow
 def test_runaway_is_named_and_its_quote_goes_with_an_erasure(tmp_path):
     with scripted(tmp_path) as (voice, _):
         job = voice.start(base_model=TINY)
@@ -113,6 +114,7 @@ def test_runaway_is_named_and_its_quote_goes_with_an_erasure(tmp_path):
         assert "subscribe" not in str(voice.service.sql("SELECT result, result_without_quotes FROM training"))
 
 
+@pytest.mark.slow
 def test_result_of_an_earlier_release_is_read_and_gets_its_leaning(tmp_path):
     stored = {
         "outcome": "unclear", "only_these_recordings": True, "clips": 8, "leaked_clips": 0, "words": 400,
@@ -132,6 +134,7 @@ def held_in_the_test(voice: Voice, whisper: ScriptedWhisper) -> tuple[int, dict]
     return job, wait_for(lambda: whisper.requests("trained"), "the trained model's turn")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("glossary, requests", [(["Nobody", "conference"], 2), (["leader"], 4)])
 def test_test_continues_after_a_kill_unless_the_glossary_has_changed(tmp_path, glossary, requests):
     with scripted(tmp_path) as (voice, whisper):
@@ -150,6 +153,7 @@ def test_test_continues_after_a_kill_unless_the_glossary_has_changed(tmp_path, g
         assert len(whisper.requests("prompted")) == requests
 
 
+@pytest.mark.slow
 def test_erasure_during_the_test_ends_it_and_leaves_nothing(tmp_path):
     with scripted(tmp_path, "postgres") as (voice, whisper):
         job, request = held_in_the_test(voice, whisper)
@@ -160,6 +164,7 @@ def test_erasure_during_the_test_ends_it_and_leaves_nothing(tmp_path):
         wait_for(lambda: has_ended(model), "the model to end")
 
 
+@pytest.mark.slow
 def test_download_has_a_readme_that_is_not_stored(tmp_path):
     with scripted(tmp_path) as (voice, _):
         job = voice.ended(voice.start(base_model=TINY))["id"]

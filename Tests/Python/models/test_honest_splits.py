@@ -41,6 +41,7 @@ def freeze(desk: Desk) -> dict:
     return desk.call("POST", "versions", {"seed": 1})
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_they_are_the_sample_and_the_card_quotes_the_budget(team, tmp_path):
     desk = Desk(team, tickets(600), dispatch={"order": "margin"})
@@ -77,6 +78,7 @@ def test_without_a_sample_they_have_peoples_labels_and_everything_says_so(team, 
     assert "not representative" in run(desk, "evaluate", "v1", "--model", "m").stdout
 
 
+@pytest.mark.slow
 def test_an_uncertain_first_order_counts_until_every_task_is_labeled(sqlite_team, tmp_path):
     desk = Desk(sqlite_team, tickets(60), dispatch={"order": "margin"})
     desk.serve(20)
@@ -89,6 +91,7 @@ def test_an_uncertain_first_order_counts_until_every_task_is_labeled(sqlite_team
     assert freeze(desk)["test_origin"] == "any" and origin_check(desk, "v2")["verdict"] == "skipped"
 
 
+@pytest.mark.slow
 def test_a_sample_that_is_only_labeled_where_the_file_begins_does_not_count(sqlite_team):
     desk = Desk(sqlite_team, tickets(600))
     desk.label(list(desk.tickets)[:300])
@@ -100,6 +103,7 @@ def test_a_sample_that_is_only_labeled_where_the_file_begins_does_not_count(sqli
     assert freeze(desk)["test_origin"] == "sample"
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_with_few_groups_an_offer_spares_those_that_a_version_has_set_aside(team, tmp_path):
     rows = tickets(600)
@@ -156,6 +160,7 @@ def test_groups_keep_their_splits_and_a_models_labels_there_are_left_out(sqlite_
     assert origin_check(desk, "v2")["verdict"] == "warn" and len(export(desk, "v2", tmp_path / "older")) == 104
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_imported_splits_bring_no_label_of_a_model_in(team):
     options = {"keep_splits": True}
@@ -172,6 +177,7 @@ def test_imported_splits_bring_no_label_of_a_model_in(team):
     assert (version["examples"], version["omitted_model_labels"]) == (1, 10)
 
 
+@pytest.mark.slow
 def test_the_sample_stays_whole_and_its_copies_that_a_model_labeled_are_left_out(sqlite_team, tmp_path):
     rows = tickets(400)
     for original, copy in zip(rows[1:40], rows[41:80], strict=True):
@@ -186,6 +192,7 @@ def test_the_sample_stays_whole_and_its_copies_that_a_model_labeled_are_left_out
     assert len(export(desk, "v1", tmp_path / "out")) == 400 - version["omitted_model_labels"] < 400
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_corrections_of_the_sample_take_the_bound_from_later_cards_only(team, tmp_path):
     desk = Desk(team, tickets(300, lambda *_: 0))

@@ -96,6 +96,7 @@ def test_new_instructions_make_a_version_and_earlier_ones_return_to_theirs(servi
     assert [model for model, is_in_use, _ in judge.versions() if is_in_use] == ["tiny"]
 
 
+@pytest.mark.slow
 def test_an_edit_of_the_guidelines_sends_only_new_tasks(service, server):
     judge = Judge(service, server)
     judge.run()
@@ -105,6 +106,7 @@ def test_an_edit_of_the_guidelines_sends_only_new_tasks(service, server):
     assert judge.stored()[3:] == [("tiny#2", "t3", "Because rule1")] and len(server.requests) == 4
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_run_whose_instructions_change_goes_on_with_the_tasks_that_it_had_left(service, server):
     judge = Judge(service, server, 4)
@@ -122,6 +124,7 @@ def test_a_run_whose_instructions_change_goes_on_with_the_tasks_that_it_had_left
     assert judge.run()["predicted"] == 2
 
 
+@pytest.mark.slow
 def test_a_run_that_resumes_after_a_restart_takes_the_version_of_the_edited_guidelines(tmp_path, server):
     with deployment(tmp_path, "sqlite") as service:
         judge = Judge(service, server, guidelines="rule1")
@@ -138,6 +141,7 @@ def test_a_run_that_resumes_after_a_restart_takes_the_version_of_the_edited_guid
             ("tiny", "t0", "Because rule1"), ("tiny#2", "t1", "Because rule2"), ("tiny#2", "t2", "Because rule2")]
 
 
+@pytest.mark.slow
 def test_predictions_with_unknown_instructions_keep_their_name(service, server):
     """Imported predictions and those of earlier releases have no version."""
     judge = Judge(service, server, 2)
@@ -146,6 +150,7 @@ def test_predictions_with_unknown_instructions_keep_their_name(service, server):
     assert judge.stored() == [("tiny", "t0", "-"), ("tiny#2", "t0", "Because"), ("tiny#2", "t1", "Because")]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_judge_is_tested_on_labeled_tasks_without_changing_a_label(service, server):
     judge = Judge(service, server, 5)
@@ -166,6 +171,7 @@ def test_a_judge_is_tested_on_labeled_tasks_without_changing_a_label(service, se
         judge.start(tasks="some")
 
 
+@pytest.mark.slow
 def test_the_sample_is_sent_first_and_no_task_twice(service, server):
     judge = Judge(service, server, 40)
     drawn = service.call("PUT", f"{judge.path}/sample", {"share": 0.3})["sample"]["undecided"]
@@ -175,6 +181,7 @@ def test_the_sample_is_sent_first_and_no_task_twice(service, server):
     assert set(sent[:len(drawn)]) == {texts[task] for task in drawn} and sorted(sent) == sorted(texts.values())
 
 
+@pytest.mark.slow
 def test_the_reason_comes_first_and_does_not_count_in_the_score(service, server):
     def respond(request):
         reply = chat_answer(reason='Not {"label": "dog"}.', label="cat")
@@ -192,6 +199,7 @@ def test_the_reason_comes_first_and_does_not_count_in_the_score(service, server)
     assert day["mean_score"] == pytest.approx(0.8)
 
 
+@pytest.mark.slow
 def test_a_missing_or_odd_reason_does_not_cost_the_verdict(service, server):
     reasons = [{}, {"reason": None}, {"reason": ["a"]}, {"reason": " a\0b\n"}, {"reason": "é" * 5000}]
     server.respond = lambda request: chat_answer(**reasons[int(asked(request)[-1])], label="cat")
@@ -200,6 +208,7 @@ def test_a_missing_or_odd_reason_does_not_cost_the_verdict(service, server):
     assert [reason for *_, reason in judge.stored()] == ["-", "-", "-", "ab", "é" * 3999 + "…"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", [{"reasons": False}, {"limits": {"max_tokens": 20}}])
 def test_a_judge_without_reasons_is_asked_only_for_its_verdict(service, server, settings):
     judge = Judge(service, server, 1)
@@ -210,6 +219,7 @@ def test_a_judge_without_reasons_is_asked_only_for_its_verdict(service, server, 
     assert members(server.requests[0]) == ["label"] and judge.stored() == [("tiny", "t0", "-")]
 
 
+@pytest.mark.slow
 def test_annotators_get_the_suggestion_without_its_reason(service, server):
     comment = {"name": "why", "kind": "text", "match": "none", "optional": True, "title": "What tells you?"}
     form = {"fields": [{"name": "text"}], "questions": [VERDICT, comment]}
@@ -221,6 +231,7 @@ def test_annotators_get_the_suggestion_without_its_reason(service, server):
     assert "What tells you?" in instructions(server.requests[0]) and judge.stored()[0][2] == "Because"
 
 
+@pytest.mark.slow
 def test_a_reason_about_a_swapped_pair_says_so(server, tmp_path):
     server.respond = lambda request: chat_answer(reason="Text a is kinder.", better="a")
     (table := tmp_path / "pairs.csv").write_text("a,b\n" + "".join(f"Yes {n},No {n}\n" for n in range(8)))
@@ -230,6 +241,7 @@ def test_a_reason_about_a_swapped_pair_says_so(server, tmp_path):
         ("a", "Text a is kinder."), ("b", "[The model saw the options in reverse order.] Text a is kinder.")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("comment, column", [("why", "reason"), ("reason", "model_reason")])
 def test_predict_writes_reasons_under_the_projects_version_and_an_import_reads_them(
     service, server, tmp_path, comment, column,
@@ -252,6 +264,7 @@ def test_predict_writes_reasons_under_the_projects_version_and_an_import_reads_t
     assert service.columns_with("Because rule3") <= {"prediction.reason"}
 
 
+@pytest.mark.slow
 def test_predict_continues_an_output_only_with_its_instructions(server, tmp_path):
     (table := tmp_path / "pets.csv").write_text("text\nPet 0\n")
     predict, options = Predict(server, tmp_path), [table, "--labels", "cat,dog"]
@@ -266,6 +279,7 @@ def test_predict_continues_an_output_only_with_its_instructions(server, tmp_path
     assert "different choice of reasons" in predict.run(*options, "--no-reasons").stderr
 
 
+@pytest.mark.slow
 def test_importing_a_verdict_again_adds_its_reason_and_no_second_verdict(service, server):
     judge = Judge(service, server, 1)
     for reason in ({}, {"reason": "It purrs."}, {}):
@@ -273,6 +287,7 @@ def test_importing_a_verdict_again_adds_its_reason_and_no_second_verdict(service
     assert judge.stored() == [("mine", "t0", "It purrs.")]
 
 
+@pytest.mark.slow
 def test_the_judge_sees_a_chats_calls_and_results(service, server):
     call = {"id": "c1", "type": "function", "function": {"name": "find_pet", "arguments": '{"name": "Rex"}'}}
     chat = [

@@ -113,6 +113,7 @@ def quorum(folder: Path, command: str, **variables) -> subprocess.CompletedProce
     return subprocess.run(arguments, cwd=folder, env=environment, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 def test_one_click_downloads_whisper_and_its_drafts_reach_the_desk(tmp_path, hub, new_page):
     environment = {
         "QUORUM_PYTHON": sys.executable, "QUORUM_MODEL_KEY": "secret", "HF_HUB_CACHE": str(tmp_path / "cache"),
@@ -179,6 +180,7 @@ def test_whisper_starts_again_after_a_crash_and_ends_when_idle(tmp_path, weights
         whispers()[0].wait(PATIENCE_SECONDS)
 
 
+@pytest.mark.slow
 def test_aligning_needs_no_server_and_no_network(tmp_path, weights):
     (tmp_path / "book.wav").write_bytes(recording(list(SENTENCES)[:3], seed=1))
     (tmp_path / "book.txt").write_text(text := " ".join(list(SENTENCES.values())[:3]))
@@ -232,6 +234,7 @@ def test_the_page_and_a_run_name_the_missing_command(tmp_path, bare_python, new_
         assert INSTALL in model.run()["problem"]["detail"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "message"), [
     (f"predict a.wav --model {MODEL} --out a.jsonl", INSTALL),
     (f"measure a.csv --recogniser {MODEL} --heard a.jsonl", INSTALL),
@@ -251,6 +254,7 @@ def model_folder(folder: Path, weights: str = "model.safetensors") -> None:
         (folder / name).write_text('{"model_type": "whisper"}')
 
 
+@pytest.mark.slow
 def test_only_configured_folders_with_safetensors_are_offered(tmp_path, bare_python):
     model_folder(tmp_path / "models/tuned")
     model_folder(tmp_path / "models/pickled", "pytorch_model.bin")

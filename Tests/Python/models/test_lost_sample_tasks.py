@@ -40,6 +40,7 @@ def counts(gaps: list[dict]) -> dict[str, int]:
     return {gap["reason"]: gap["count"] for gap in gaps}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.both_databases
 @pytest.mark.parametrize(("lose", "reason"), [(discard, "discarded"), (flag, "withheld"), (erase, "deleted")])
 def test_lost_tasks_are_errors_and_missing_until_a_new_sample_is_drawn(team, lose, reason):
@@ -68,6 +69,7 @@ def test_lost_tasks_are_errors_and_missing_until_a_new_sample_is_drawn(team, los
     assert desk.sample["lost"] == [] and desk.call("POST", "versions", {"seed": 2})["test_origin"] == "sample"
 
 
+@pytest.mark.slow
 def test_two_percent_may_be_missing_and_an_undo_brings_tasks_back(sqlite_team):
     desk = drawn_desk(sqlite_team, tickets(500))
     drawn = desk.complete_sample()
@@ -79,6 +81,7 @@ def test_two_percent_may_be_missing_and_an_undo_brings_tasks_back(sqlite_team):
     assert desk.call("POST", "versions", {})["test_origin"] == "sample"
 
 
+@pytest.mark.slow
 def test_erased_groups_can_use_up_the_budget(team):
     desk = drawn_desk(team, tickets(400, lambda *_: 0), group_size=2)
     erase(desk, desk.complete_sample()[:16])
@@ -86,6 +89,7 @@ def test_erased_groups_can_use_up_the_budget(team):
         desk.offer(0.2)
 
 
+@pytest.mark.slow
 def test_gold_keeps_its_place_and_new_gold_does_not_join(team):
     desk = drawn_desk(team, tickets(300))
     drawn = desk.complete_sample()
@@ -99,6 +103,7 @@ def test_gold_keeps_its_place_and_new_gold_does_not_join(team):
     assert desk.call("POST", "versions", {"include_gold": True})["test_origin"] == "sample"
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_recordings_are_lost_to_new_cuts_and_retention(team):
     project = Project(team, kind="transcription", labels=[], chunking={"min": 0.5, "max": 1.5, "pause": 0.2})
@@ -138,6 +143,7 @@ def retire(desk: Desk, _) -> None:
     desk.call("POST", "label-changes", {"action": "retire", "labels": TOPICS[:1], "confirm": True})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [correct, discard, flag, erase, reopen, add_question, retire])
 def test_an_offer_ends_when_a_label_of_the_sample_changes(sqlite_team, change):
     desk = drawn_desk(sqlite_team, tickets(120))
@@ -151,6 +157,7 @@ def test_an_offer_ends_when_a_label_of_the_sample_changes(sqlite_team, change):
         desk.accept(offer)
 
 
+@pytest.mark.slow
 def test_the_bound_holds_if_exactly_the_models_errors_leave(sqlite_team):
     projects = quick_or_whole(4, 200)
     offered = 0
@@ -172,6 +179,7 @@ def test_the_bound_holds_if_exactly_the_models_errors_leave(sqlite_team):
     assert offered > projects / 2 and exceeded <= quick_or_whole(1, 10)
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.parametrize("lose", [discard, erase])
 def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(team, lose):
@@ -185,6 +193,7 @@ def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(te
     assert desk.call("GET", "offers")["offers"][0]["is_bound_lost"]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_frozen_version_stops_being_the_sample_when_too_much_of_it_is_erased(team):
     desk = drawn_desk(team, tickets(300))

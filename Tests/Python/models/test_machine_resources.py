@@ -48,12 +48,14 @@ def test_a_folder_loads_the_model_once_and_passes_on_each_files_warnings(folder)
     assert "b.mkv: it has 2 audio streams" in warnings and "c.mkv: the timeline jumps ahead by 8" in warnings
 
 
+@pytest.mark.slow
 @several_cores
 @pytest.mark.parametrize(("variables", "threads"), [({}, "1"), ({"OMP_NUM_THREADS": "3"}, "3")])
 def test_cpu_affinity_limits_threads_unless_the_user_set_them(folder, variables, threads):
     assert caption(folder, "taskset", "-c", str(min(CORES)), quorum_binary(), **variables)[0] == [threads]
 
 
+@pytest.mark.slow
 @several_cores
 @pytest.mark.parametrize(("membership", "files", "threads"), [
     ("0::/", {"cpu.max": "100000 100000"}, "1"),
@@ -75,6 +77,7 @@ def test_the_cpu_quota_of_a_cgroup_limits_threads(folder, membership, files, thr
     assert caption(folder, contained_program(folder, setup))[0] == [threads]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("device", "answer", "uses_gpu"), [
     ("dxg", "False", False), ("dxg", "True", True), ("nvidiactl", "1 / 0", False), ("nothing", "True", False)])
 def test_pytorch_is_asked_once_for_a_gpu_and_only_if_there_is_a_device(tmp_path, monkeypatch, device, answer, uses_gpu):

@@ -96,12 +96,14 @@ def test_a_label_is_asked_for_with_the_guidelines_and_a_strict_schema(site):
             "additionalProperties": False}}}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("labels", [['5" disk', "tape"], [f"{number:060}" for number in range(251)]])
 def test_labels_that_openai_rejects_in_an_enum_are_only_listed(site, labels):
     chat = Chat.answering(site, {"Text": completion({"label": labels[0]})}, labels=labels)
     assert schema_of(chat.requests[0]) == {"type": "string"} and chat.drafts() == {"Text": labels[0]}
 
 
+@pytest.mark.slow
 def test_several_labels_or_none(site):
     answers = {"Both": ["sad", "happy", "sad"], "Neither": []}
     chat = Chat(site, answers, lambda request: completion({"labels": answers[item_of(request)]}), "multilabel")
@@ -109,6 +111,7 @@ def test_several_labels_or_none(site):
     assert schema_of(chat.requests[0]) == {"type": "array", "items": {"type": "string", "enum": MOODS}, "maxItems": 2}
 
 
+@pytest.mark.slow
 def test_a_rating_must_be_on_the_scale(site):
     responses = {str(rating): completion({"rating": rating}) for rating in (-1, 2, 0.5)}
     chat = Chat.answering(
@@ -117,6 +120,7 @@ def test_a_rating_must_be_on_the_scale(site):
     assert schema_of(chat.requests[0]) == {"type": "integer", "enum": [-1, 0, 1]}
 
 
+@pytest.mark.slow
 def test_quotes_become_spans(site):
     cases = {
         # Offsets count Unicode scalars, and whole words come before parts of words.
@@ -155,6 +159,7 @@ def test_pairs_are_shown_in_either_order_and_answered_in_the_imported_one(site):
     assert chat.drafts() == {"0": "tie"} | {str(number): "b" for number in range(1, 10)}
 
 
+@pytest.mark.slow
 def test_a_recording_is_sent_as_audio(site):
     project = site.create_project(
         next(names), kind="classification", labels=MOODS, chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
@@ -178,6 +183,7 @@ def test_a_recording_is_sent_as_audio(site):
     assert parts[0]["format"] == "wav" and run["usage"]["audio_seconds"] == pytest.approx(seconds, abs=0.01)
 
 
+@pytest.mark.slow
 def test_the_answer_is_found_among_thoughts_and_fences(site):
     contents = {
         "Fenced": '```json\n{"label": "sad"}\n```',
@@ -217,6 +223,7 @@ def test_the_score_is_the_probability_of_the_answers_tokens(site, kind, answer, 
     assert chat.result["predicted"] == 1 and chat.score() == pytest.approx(score)
 
 
+@pytest.mark.slow
 def test_a_score_below_chance_counts_as_uncertain(site):
     responses = {
         str(chance): completion({"label": "sad"}, logprobs={"content": tokens((b'{"label":"sad"}', chance))})
@@ -245,6 +252,7 @@ def gateway(body):
     return "temperature" in body and error("Provider returned error")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("objection", "rejected", "parameters"), [
     (reasoning_model, 3, {"max_completion_tokens"}),
     (fine_tuned_model, 1, {"max_tokens", "temperature", "logprobs"}),
@@ -262,6 +270,7 @@ def test_what_a_model_rejects_is_left_out_from_then_on(site, objection, rejected
     assert body["response_format"]["type"] == "json_schema" and '"happy"' in body["messages"][0]["content"]
 
 
+@pytest.mark.slow
 def test_a_rejected_item_does_not_change_the_requests_for_others(site):
     def respond(request):
         text = item_of(request)
@@ -277,6 +286,7 @@ def test_a_rejected_item_does_not_change_the_requests_for_others(site):
     assert chat.requests[-1].body == chat.requests[0].body.replace(b"First", b"Last")
 
 
+@pytest.mark.slow
 def test_unusable_responses_are_paid_for_once_and_explained(tmp_path, database):
     responses = {
         "Cut off": completion('{"label": "sa', finish_reason="length"),
@@ -299,6 +309,7 @@ def test_unusable_responses_are_paid_for_once_and_explained(tmp_path, database):
     assert (len(chat.requests), chat.result["usage"]["cost"]) == (6, 0.72)
 
 
+@pytest.mark.slow
 def test_a_refusal_is_not_repeated_even_for_free(site):
     chat = Chat.answering(site, {
         "Refused": completion("", message={"refusal": "No."}),
@@ -307,6 +318,7 @@ def test_a_refusal_is_not_repeated_even_for_free(site):
     assert [code for code, _ in chat.problems()] == ["refused", "refused"] and len(chat.requests) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("usage", [None, USAGE | {"prompt_tokens": 2**63 - 1}, USAGE | {"completion_tokens": -5}])
 def test_without_credible_usage_the_upper_bound_is_charged(site, usage):
     chat = Chat.answering(site, {"語" * 500: completion({"label": "sad"}, usage)}, prices=PRICES)

@@ -59,6 +59,7 @@ def test_a_speaker_with_withheld_drafts_can_be_erased(team):
     assert [speaker["name"] for speaker in speakers] == ["author 1", "author 2"]
 
 
+@pytest.mark.slow
 def test_the_setting_is_copied_and_does_not_change_a_version(team):
     project, items = drafted(team, 6, 0)
     work(project, "ann", items, 6)
@@ -72,6 +73,7 @@ def test_the_setting_is_copied_and_does_not_change_a_version(team):
             edit(project, holdout=share)
 
 
+@pytest.mark.slow
 def test_the_first_model_turns_the_holdout_on(tmp_path, database):
     options = ["--private-models", *database]
     with running_site(tmp_path / "data", options) as site, ModelServer(transcribe_tones) as server:
@@ -83,6 +85,7 @@ def test_the_first_model_turns_the_holdout_on(tmp_path, database):
             assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["dispatch"]["holdout"] == after
 
 
+@pytest.mark.slow
 def test_the_first_models_holdout_waits_for_a_team_and_a_hundred_tasks(tmp_path, database):
     def reasons(root: str) -> set[str | None]:
         served = [service.answer(root, "lead", "cat") for _ in range(70)]

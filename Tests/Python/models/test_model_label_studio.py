@@ -129,6 +129,7 @@ def view(*tags: str, content: str = '<Text name="text" value="$text"/>') -> str:
     return f"<View>{content}{''.join(tags)}</View>"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("question", "rows", "expected"),
     [
@@ -151,6 +152,7 @@ def test_a_real_backend_drafts_texts(site, keywords, question, rows, expected):
     assert mean_score(model) == 0.75
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question", [{}, {"kind": "classification", "labels": TONES}], ids=["transcript", "label"])
 def test_a_real_backend_downloads_the_audio_of_an_upload(site, pitch, question):
     one_tone_a_chunk = {"min": 0.5, "max": 2.5, "pause": 0.2}
@@ -162,6 +164,7 @@ def test_a_real_backend_downloads_the_audio_of_an_upload(site, pitch, question):
     assert drafts(model) == TONES
 
 
+@pytest.mark.slow
 def test_a_real_backend_is_set_up_again_after_a_restart(site, keywords, folder):
     model = connected(site, keywords, ["good, then restart", "bad"], limits={"batch_size": 1})
     assert counts(model.run()) == ("done", 2, 0, 0)
@@ -169,6 +172,7 @@ def test_a_real_backend_is_set_up_again_after_a_restart(site, keywords, folder):
     assert "Model is not loaded" in (folder / "log").read_text()
 
 
+@pytest.mark.slow
 def test_an_exception_in_a_real_backend_fails_only_its_task(site, keywords):
     model = connected(site, keywords, ["good", "crash", "bad"])
     assert counts(model.run()) == ("done", 2, 0, 1)
@@ -176,6 +180,7 @@ def test_an_exception_in_a_real_backend_fails_only_its_task(site, keywords):
     assert details(model) == ["ValueError: cannot read this"]
 
 
+@pytest.mark.slow
 def test_the_requests_are_those_of_label_studio(site):
     rows = [{"text": f"Text {number}", "private": "x"} for number in range(5)]
     with backend(all_good) as server:
@@ -198,12 +203,14 @@ def test_the_requests_are_those_of_label_studio(site):
         "params": {"login": None, "password": None, "context": None}}
 
 
+@pytest.mark.slow
 def test_batches_of_long_texts_are_smaller(site):
     with backend(all_good) as server:
         connected(site, server.url, [f"{number} " + "word " * 12_000 for number in range(10)]).run()
     assert batches(server) == [8, 2]
 
 
+@pytest.mark.slow
 def test_every_shape_of_results_is_read_and_a_bad_one_fails_only_its_task(site):
     shapes = [
         ([choice("bad", score=0.2), choice("good", score=0.9), choice("ugly", score=1)], "good"),
@@ -226,6 +233,7 @@ def test_every_shape_of_results_is_read_and_a_bad_one_fails_only_its_task(site):
     assert all(reason in detail for reason, detail in zip(reasons, details(model), strict=True))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("score", "stored"), [("0.5", 0.5), (-3.2, None), (87, None)])
 def test_only_a_probability_is_kept_as_the_score(site, score, stored):
     with backend(lambda _: [choice("good", score=score)]) as server:
@@ -234,6 +242,7 @@ def test_only_a_probability_is_kept_as_the_score(site, score, stored):
     assert mean_score(model) == stored
 
 
+@pytest.mark.slow
 def test_spans_are_found_however_the_backend_counts(site):
     spans = [{"start": 3, "end": 6, "text": "Ada"}, {"start": 0, "end": 3, "text": "Bob"}, {"start": 2, "end": 99}]
     with backend(lambda _: [prediction("labels", span | {"labels": ["Ada"]}) for span in spans]) as server:
@@ -243,6 +252,7 @@ def test_spans_are_found_however_the_backend_counts(site):
     assert details(model) == ["a span does not match the text"] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("control", "results", "expected"),
     [
@@ -258,6 +268,7 @@ def test_ratings_land_on_the_scale(site, control, results, expected):
     assert drafts(model) == expected
 
 
+@pytest.mark.slow
 def test_a_backend_that_reads_only_the_first_task_gets_them_one_by_one(site):
     with backend(lambda tasks: [choice(tasks[0]["data"]["text"].split()[0])]) as server:
         model = connected(site, server.url, ["good 1", "bad 2", "bad 3", "good 4"], limits={"batch_size": 2})
@@ -266,6 +277,7 @@ def test_a_backend_that_reads_only_the_first_task_gets_them_one_by_one(site):
     assert drafts(model) == ["good", "bad", "bad", "good"]
 
 
+@pytest.mark.slow
 def test_results_are_not_shifted_when_a_backend_leaves_tasks_out(site):
     def predict(tasks):
         return [choice(task["data"]["text"]) for task in tasks if task["data"]["text"] != "unsure"]
@@ -276,6 +288,7 @@ def test_results_are_not_shifted_when_a_backend_leaves_tasks_out(site):
     assert drafts(model) == [None, "good", "bad"]
 
 
+@pytest.mark.slow
 def test_a_backend_that_leaves_tasks_out_gets_only_one_batch(site):
     with backend(lambda tasks: all_good(tasks)[len(tasks) > 1:]) as server:
         model = connected(site, server.url, list("ABCDEF"), limits={"batch_size": 3})
@@ -283,6 +296,7 @@ def test_a_backend_that_leaves_tasks_out_gets_only_one_batch(site):
     assert batches(server) == [3] + [1] * 6
 
 
+@pytest.mark.slow
 def test_each_link_to_audio_has_a_file_name_of_its_own(site):
     """The SDK caches a download under its file name and 32 bits of its URL's hash."""
     names = []
@@ -304,6 +318,7 @@ def test_each_link_to_audio_has_a_file_name_of_its_own(site):
     assert len(set(names)) == 2 and all(name.endswith(".flac") for name in names)
 
 
+@pytest.mark.slow
 def test_a_new_version_of_the_backend_predicts_again(site):
     versions = [f"/models/{'long ' * 20}\n{number}" for number in (1, 2)]
     with backend(all_good, lambda: versions[0]) as server:
@@ -315,6 +330,7 @@ def test_a_new_version_of_the_backend_predicts_again(site):
     assert all(re.fullmatch(r"tiny@/models/long-[\w-]{47}", run["model"]) for run in runs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", [itertools.count().__next__, lambda: int(time.time())], ids=["counter", "clock"])
 def test_a_version_that_changes_at_every_setup_is_ignored(site, version):
     with backend(all_good, version) as server:
@@ -322,6 +338,7 @@ def test_a_version_that_changes_at_every_setup_is_ignored(site, version):
         assert [(run["model"], run["predicted"]) for run in (model.run(), model.run())] == [("tiny", 1), ("tiny", 0)]
 
 
+@pytest.mark.slow
 def test_a_setup_that_breaks_off_within_a_run_costs_nothing(site):
     with backend(all_good) as server:
         model = connected(site, server.url, ["Text"], version="1", prices={"request": 1})
@@ -331,6 +348,7 @@ def test_a_setup_that_breaks_off_within_a_run_costs_nothing(site):
     assert (counts(run), run["usage"]["cost"]) == (("done", 1, 0, 0), 1)
 
 
+@pytest.mark.slow
 def test_a_configuration_names_the_fields_the_control_and_the_labels(site):
     config = view(
         '<Header value="By $author, $year$missing"/>',
@@ -350,6 +368,7 @@ def test_a_configuration_names_the_fields_the_control_and_the_labels(site):
     assert drafts(model) == ["good", "bad"]
 
 
+@pytest.mark.slow
 def test_a_configuration_gets_the_prompt_of_a_pair_and_the_labels_that_it_leaves_open(site):
     texts = "".join(f'<Text name="{name}" value="${name}"/>' for name in ("prompt", "left", "right"))
     pairs = view('<Pairwise name="best" toName="left,right"/>', content=texts)
@@ -362,6 +381,7 @@ def test_a_configuration_gets_the_prompt_of_a_pair_and_the_labels_that_it_leaves
         assert server.requests[-1].json["tasks"][0]["data"]["options"] == [{"value": "good"}, {"value": "bad"}]
 
 
+@pytest.mark.slow
 def test_a_text_is_not_sent_under_a_configuration_for_audio(site):
     config = view('<Choices name="mood" toName="audio"/>', content='<Audio name="audio" value="$audio"/>')
     with backend(all_good) as server:
@@ -370,6 +390,7 @@ def test_a_text_is_not_sent_under_a_configuration_for_audio(site):
     assert (batches(server), details(model)) == ([], ["the labeling configuration is not for text"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "config", "error"),
     [

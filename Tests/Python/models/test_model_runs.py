@@ -81,6 +81,7 @@ def test_an_upload_gets_drafts_from_windows_of_its_recording(tmp_path, database,
         assert counts(model.run()) == ("done", 0, 0, 0)
 
 
+@pytest.mark.slow
 def test_a_new_version_predicts_only_waiting_tasks_beside_the_old_predictions(site, server):
     model = project_of_tones(site)
     model.connect(server.url, version="1")
@@ -108,6 +109,7 @@ def test_a_task_that_is_settled_during_a_run_is_not_sent(site, server):
     assert counts(model.wait()) == ("done", 2, 0, 2)
 
 
+@pytest.mark.slow
 def test_a_model_without_word_times_gets_one_chunk_at_a_time(site):
     def respond(request):
         if request.form["response_format"] != ["json"]:
@@ -139,6 +141,7 @@ def test_tokens_that_the_server_does_not_report_count_towards_the_spending_limit
     assert run["problem"]["code"] == "spending_limit" and 0 < run["usage"]["cost"] <= 0.2
 
 
+@pytest.mark.slow
 def test_a_language_that_the_model_rejects_is_left_out_only_for_its_recordings(site):
     def respond(request):
         if request.form.get("language") == ["lb"]:
@@ -195,6 +198,7 @@ def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
     site.lead.call("DELETE", f"{model.root}/runs/{run['id']}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "predicted"), [("1", 4), ("2", 2)])
 def test_an_automatic_run_takes_up_what_failed_ones_left_of_its_model(tmp_path, database, server, version, predicted):
     with running_site(tmp_path / "data", ["--private-models", *database]) as site:
@@ -274,6 +278,7 @@ def test_a_rejected_chunk_does_not_hold_up_the_others(site):
     assert model.failures()[0]["problem"]["detail"] == "Not this tone."
 
 
+@pytest.mark.slow
 def test_a_model_that_only_talks_nonsense_is_stopped(site, server):
     model = project_of_tones(site, 14)
     model.connect(server.url, **PRICED)
@@ -282,6 +287,7 @@ def test_a_model_that_only_talks_nonsense_is_stopped(site, server):
     assert counts(run) == ("failed", 0, 10, 10) and run["problem"]["code"] == "invalid_response"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("fault", "code"), [
     ((401, {"error": {"message": "Incorrect API key: sk-secret"}}), "unauthorized"),
     ((429, {"error": {"code": "insufficient_quota"}}), "out_of_credit"),
@@ -327,6 +333,7 @@ def test_cancelling_keeps_the_response_that_is_on_its_way(site, server):
     assert counts(model.run()) == ("done", 5, 0, 5) and len(server.requests) == 6
 
 
+@pytest.mark.slow
 def test_corrected_settings_reach_a_waiting_run(site, server):
     with ModelServer(transcribe_tones) as gone:
         model = project_of_tones(site, 2)
@@ -338,6 +345,7 @@ def test_corrected_settings_reach_a_waiting_run(site, server):
     assert (finished["id"], *counts(finished)) == (run["id"], "done", 2, 0, 1)
 
 
+@pytest.mark.slow
 def test_new_settings_wait_for_a_slow_response_that_is_paid_for(tmp_path, database):
     def respond(request):
         if request is server.requests[0]:
@@ -354,6 +362,7 @@ def test_new_settings_wait_for_a_slow_response_that_is_paid_for(tmp_path, databa
         assert counts(model.wait()) == ("done", 3, 0, 3)
 
 
+@pytest.mark.slow
 def test_a_run_goes_on_with_the_labels_that_were_changed_during_it(site):
     def respond(request):
         *_, (name, member) = request.json["response_format"]["json_schema"]["schema"]["properties"].items()
@@ -393,6 +402,7 @@ def test_a_killed_run_resumes_without_paying_twice(tmp_path, database, server, k
     assert server.requests[-1].headers.get("Authorization") == (key and f"Bearer {key}")
 
 
+@pytest.mark.slow
 def test_a_response_is_kept_until_the_database_can_store_it(tmp_path, server):
     data = tmp_path / "data"
     with running_site(data, ["--private-models"]) as site, closing(sqlite3.connect(data / "quorum.sqlite")) as database:
@@ -409,6 +419,7 @@ def test_a_response_is_kept_until_the_database_can_store_it(tmp_path, server):
     assert counts(run) == ("done", 2, 0, 2) and run["usage"]["cost"] == 0.2
 
 
+@pytest.mark.slow
 def test_an_archived_project_sends_nothing_until_it_is_active_again(site, server):
     model = project_of_tones(site, 3)
     model.connect(server.url, **PRICED)

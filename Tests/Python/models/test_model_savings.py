@@ -89,6 +89,7 @@ def test_time_leaves_out_breaks_and_the_wait_of_prefetched_tasks(trusting):
     assert time["saved_in_total"]["value"] == approx(time["saved"]["value"] * len(answered(items, False)))
 
 
+@pytest.mark.slow
 def test_accepted_labels_never_count_towards_accuracy(team):
     project, items = Project(team), reviews(600)
     import_reviews(project, items)
@@ -103,6 +104,7 @@ def test_accepted_labels_never_count_towards_accuracy(team):
     assert (after["accuracy"], after["speakers"]) == (before["accuracy"], before["speakers"])
 
 
+@pytest.mark.slow
 def test_word_errors_match_jiwer_by_language_speaker_and_arm(team):
     dispatch = {"prefill": True, "holdout": 0.5}
     project = Project(team, kind="transcription", labels=[], chunking=ONE_TONE_A_CHUNK, dispatch=dispatch)
@@ -129,6 +131,7 @@ def test_word_errors_match_jiwer_by_language_speaker_and_arm(team):
     assert model["time"]["with_draft"]["pace"]["value"] == approx(sum(i.answers[0][2] for i in shown) / audio, rel=1e-3)
 
 
+@pytest.mark.slow
 def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(sqlite_team):
     project = Project(sqlite_team, policy="2/2", dispatch={"prefill": True, "holdout": 0.5})
     items = reviews(70)
@@ -177,6 +180,7 @@ def test_each_model_is_measured_apart_and_the_latest_comes_first(sqlite_team):
         ("m2", sum(item.truth == "good" for item in drawn)), ("m1", sum(item.truth == item.draft for item in drawn))]
 
 
+@pytest.mark.slow
 def test_a_large_project_is_sampled_on_request(sqlite_team):
     project, items = Project(sqlite_team), reviews(10_100)
     import_reviews(project, items)
@@ -186,6 +190,7 @@ def test_a_large_project_is_sampled_on_request(sqlite_team):
     assert report(project)["predictions"] == 10_100
 
 
+@pytest.mark.slow
 def test_each_version_of_a_connected_model_has_its_own_cost(tmp_path, database):
     options = ["--private-models", *database]
     with running_site(tmp_path / "data", options) as site, ModelServer(transcribe_tones) as server:

@@ -73,6 +73,7 @@ def test_plain_formats_and_silence(whisper):
     assert transcribe(whisper, recording(["silence/2"], seed=1)).json() == {"text": ""}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("audio", "fields", "parameter"), [
     (None, {}, "file"), (b"not audio", {}, "file"), (b"", {"response_format": "srt"}, "response_format"),
     (b"", {"language": "de"}, "language")])

@@ -85,12 +85,14 @@ def exceeded_shares(risk_of_look, projects: int) -> tuple[float, float]:
     return chosen / projects, worst / projects
 
 
+@pytest.mark.slow
 def test_a_lead_who_waits_for_the_best_looking_amount_rarely_exceeds_its_bound():
     chosen, worst = exceeded_shares(shared_risk, quick_or_whole(1000, 10_000))
     print(f"best-looking: {chosen:.2%}, any: {worst:.2%}")
     assert chosen <= worst <= 0.05
 
 
+@pytest.mark.slow
 def test_that_lead_would_be_misled_if_each_amount_had_the_whole_risk():
     chosen, worst = exceeded_shares(lambda _: 0.05, quick_or_whole(300, 10_000))
     print(f"best-looking: {chosen:.2%}, any: {worst:.2%}")

@@ -121,6 +121,7 @@ def without_the_guest(starts: list[float]) -> dict:
     return reply_of(first, spread(THIRD, starts[2]))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("phrase", "separator"), [
     (LOOP, " "), ("Thank you.", " "), ("four", "-"), ("请订阅我的频道。", ""), ("ขอบคุณครับ", "")])
 def test_loop_that_cannot_have_been_spoken_is_cut_and_listed(tmp_path, phrase, separator):
@@ -132,6 +133,7 @@ def test_loop_that_cannot_have_been_spoken_is_cut_and_listed(tmp_path, phrase, s
     assert (place["start"], place["end"]) == pytest.approx((start, start + SECONDS[FIRST]), abs=0.4)
 
 
+@pytest.mark.slow
 def test_timed_loop_is_listed_at_its_own_time(tmp_path):
     audio, starts = paused_speech(1, 1, 1)
     loop = spread(" ".join([LOOP] * 20), starts[1], SECONDS[SECOND])
@@ -141,6 +143,7 @@ def test_timed_loop_is_listed_at_its_own_time(tmp_path):
     assert (place["start"], place["end"]) == pytest.approx((starts[1], starts[1] + SECONDS[SECOND]), abs=0.4)
 
 
+@pytest.mark.slow
 def test_loop_across_short_chunks_is_one_place(tmp_path):
     audio, starts = paused_speech(1, 1, 1)
     (tmp_path / "talk.wav").write_bytes(audio)
@@ -154,6 +157,7 @@ def test_loop_across_short_chunks_is_one_place(tmp_path):
     assert [(row["score"], kinds(row)) for row in spoken] == [(0, ["repeats"])] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("words", "text", "listed"), [
     (["digits/4"] * 6, "Four, four, four, four, four, four.", []),
     ([f"digits/{n}" for n in range(1, 13)], "1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12.", []),
@@ -165,6 +169,7 @@ def test_spoken_repeats_stay(tmp_path, words, text, listed):
     assert (captions, kinds(summary)) == (text, listed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [
     TEXT, f"{TEXT} Somebody who talks twice as fast says all of this as well, and has time for some further words.",
     "请输入您的密码然后按井号键。主持人已经离开会议。没有符合搜索条件的条目。"], ids=["true", "fast", "Chinese"])
@@ -172,12 +177,14 @@ def test_ordinary_transcript_has_no_place(tmp_path, text):
     assert captioned(tmp_path, paused_speech(1, 1, 1)[0], {"text": text})[0]["places"] == []
 
 
+@pytest.mark.slow
 def test_too_many_words_are_kept_and_listed(tmp_path):
     text = " ".join(map(str, range(1, 150)))
     summary, captions = captioned(tmp_path, paused_speech(1)[0], {"text": text})
     assert (captions, kinds(summary)) == (text, ["too_many_words"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "listed"), [("Thank you.", [("too_many_words", 1, 3)]), ("(soft music)", [])])
 def test_words_over_the_opening_music_are_listed(tmp_path, text, listed):
     audio, [start] = paused_speech(1, music=6)
@@ -185,6 +192,7 @@ def test_words_over_the_opening_music_are_listed(tmp_path, text, listed):
     assert [(place["kind"], place["start"], place["end"]) for place in summary["places"]] == listed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["Please enter", ""])
 def test_speech_with_too_few_words_is_listed(tmp_path, text):
     audio, starts = paused_speech(2, 1, 1)
@@ -193,6 +201,7 @@ def test_speech_with_too_few_words_is_listed(tmp_path, text):
     assert (place["start"], place["end"]) == pytest.approx((starts[0], starts[2] + SECONDS[THIRD]), abs=0.4)
 
 
+@pytest.mark.slow
 def test_missed_sentence_is_listed_and_not_sent_to_a_server_again(tmp_path):
     audio, starts = quiet_guest()
     summary, _ = captioned(tmp_path, audio, without_the_guest(starts))
@@ -202,6 +211,7 @@ def test_missed_sentence_is_listed_and_not_sent_to_a_server_again(tmp_path):
     assert [text for start, text in cues_in(tmp_path / "talk.srt") if start < starts[1] - 0.5] == [FIRST]
 
 
+@pytest.mark.slow
 def test_built_in_whisper_hears_a_missed_sentence_again(tmp_path):
     audio, starts = quiet_guest()
     replies = [without_the_guest(starts), reply_of(spread(SECOND, 0.9))]
@@ -212,6 +222,7 @@ def test_built_in_whisper_hears_a_missed_sentence_again(tmp_path):
     assert numpy.abs(again).max() > 0.4
 
 
+@pytest.mark.slow
 def test_hosts_words_on_the_guests_speech_stay_with_their_sentences(tmp_path):
     audio, starts = quiet_guest()
     first, third = spread(FIRST, starts[0]), spread(THIRD, starts[2])
@@ -221,6 +232,7 @@ def test_hosts_words_on_the_guests_speech_stay_with_their_sentences(tmp_path):
     assert " ".join(text for _, text in cues) == TEXT
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("second", [
     spread(SECOND, 0.9, probability=0.1), spread(" ".join([LOOP] * 9), 0.9, 1.5), [],
 ], ids=["a guess", "a loop", "nothing"])
@@ -241,6 +253,7 @@ def unnoticed_guest(pause: float) -> tuple[bytes, list[float]]:
     return file.getvalue(), starts
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("second", "texts"), [
     (spread(SECOND, 0.9), [FIRST, SECOND, THIRD]), ([], [FIRST, THIRD])], ids=["found", "not understood"])
 def test_voice_that_the_chunker_missed_is_heard_again_and_listed(tmp_path, second, texts):
@@ -254,6 +267,7 @@ def test_voice_that_the_chunker_missed_is_heard_again_and_listed(tmp_path, secon
     assert numpy.abs(again).max() > 0.4
 
 
+@pytest.mark.slow
 def test_voice_that_only_the_chunker_missed_keeps_its_words_and_its_time(tmp_path):
     audio, starts = unnoticed_guest(1.2)
     reply = reply_of(*map(spread, SENTENCES.values(), starts))
@@ -262,6 +276,7 @@ def test_voice_that_only_the_chunker_missed_keeps_its_words_and_its_time(tmp_pat
     assert [start for start, _ in cues] == pytest.approx(starts, abs=0.3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("speech", [0.3, None], ids=["doubtful", "a tuned model"])
 def test_other_sound_in_a_pause_is_not_transcribed(tmp_path, speech):
     audio, starts = unnoticed_guest(1.2)
@@ -269,6 +284,7 @@ def test_other_sound_in_a_pause_is_not_transcribed(tmp_path, speech):
     assert ([text for _, text in cues], summary["places"]) == ([FIRST, THIRD], [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("speech", "silent"), [(0.05, 1), (0.8, 0)])
 def test_chunk_without_speech_is_transcribed_only_if_the_model_hears_a_voice(tmp_path, speech, silent):
     audio, _ = paused_speech(1, music=30)
@@ -278,6 +294,7 @@ def test_chunk_without_speech_is_transcribed_only_if_the_model_hears_a_voice(tmp
     assert (sum(map(len, sent)) / 16000 < soundfile.info(io.BytesIO(audio)).duration - 1) == bool(silent)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("speech", "listed"), [(0.05, []), (0.3, ["missing_words"]), (None, ["missing_words"])])
 def test_scattered_notes_are_listed_unless_the_model_is_sure_that_nobody_speaks(tmp_path, speech, listed):
     audio, [start] = paused_speech(0.5)
@@ -290,6 +307,7 @@ def test_scattered_notes_are_listed_unless_the_model_is_sure_that_nobody_speaks(
     assert ([text for _, text in cues], sorted(set(kinds(summary)))) == ([FIRST], listed)
 
 
+@pytest.mark.slow
 def test_loop_that_whisper_has_cut_itself_is_listed(tmp_path):
     audio, [start] = paused_speech(1)
     reply = reply_of(spread(FIRST, start)) | {"repeats": [{"start": 2, "end": 3.5}]}
@@ -297,6 +315,7 @@ def test_loop_that_whisper_has_cut_itself_is_listed(tmp_path):
     assert summary["places"] == [{"recording": "talk.wav", "kind": "repeats", "start": 2, "end": 3.5}]
 
 
+@pytest.mark.slow
 def test_built_in_whisper_gets_music_only_on_request(tmp_path):
     audio, replies = paused_speech(music=8)[0], [reply_of(spread("We sing.", 1, 2))]
     summary, cues, sent = captioned_by_whisper(tmp_path, audio, replies)
@@ -306,17 +325,20 @@ def test_built_in_whisper_gets_music_only_on_request(tmp_path):
     assert ([text for *_, text in cues], summary["warnings"], summary["places"]) == (["We sing."], [], [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["Thank you.", "you " * 40])
 def test_words_that_a_server_invents_for_music_are_left_out(tmp_path, text):
     summary, captions = captioned(tmp_path, paused_speech(music=12)[0], {"text": text})
     assert (captions, [warning["code"] for warning in summary["warnings"]]) == ("", ["no_speech"])
 
 
+@pytest.mark.slow
 def test_words_that_fill_a_song_are_kept_and_listed(tmp_path):
     summary, captions = captioned(tmp_path, paused_speech(music=12)[0], {"text": TEXT})
     assert (captions, kinds(summary)) == (TEXT, ["too_many_words"])
 
 
+@pytest.mark.slow
 def test_places_are_printed_with_a_limit_and_survive_a_resumed_run(tmp_path):
     (tmp_path / "talks").mkdir()
     for number in range(22):
@@ -330,6 +352,7 @@ def test_places_are_printed_with_a_limit_and_survive_a_resumed_run(tmp_path):
     assert "19.wav" in printed and "20.wav" not in printed and "and 2 more" in printed
 
 
+@pytest.mark.slow
 def test_each_file_of_a_folder_has_its_own_places_and_warnings(tmp_path):
     (tmp_path / "talks").mkdir()
     (tmp_path / "talks/music.wav").write_bytes(paused_speech(music=12)[0])
@@ -342,6 +365,7 @@ def test_each_file_of_a_folder_has_its_own_places_and_warnings(tmp_path):
     assert (kinds(speech), speech["warnings"]) == (["missing_words"], [])
 
 
+@pytest.mark.slow
 def test_implausible_suggestion_has_the_score_zero(tmp_path, database):
     audio, [start] = paused_speech(1)
     looping = reply_of(spread(" ".join([LOOP] * 20), start, SECONDS[FIRST], probability=0.99))
@@ -364,6 +388,7 @@ def test_implausible_suggestion_has_the_score_zero(tmp_path, database):
             assert measured["days"][0]["mean_score"] == 0
 
 
+@pytest.mark.slow
 def test_project_transcribes_a_song_on_request(tmp_path, database):
     with (running_site(tmp_path / "data", database, {"QUORUM_PRIVATE_MODELS": "1"}) as site,
           ModelServer(lambda _: {"text": "La."}) as server):

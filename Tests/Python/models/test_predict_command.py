@@ -97,6 +97,7 @@ def test_transcripts_reach_the_right_tasks_however_the_project_cut_the_recording
     assert [task["suggestion"][word["start"] : word["end"]] for word in task["suggestion_words"]] == TONES
 
 
+@pytest.mark.slow
 def test_silence_completes_a_task_but_a_missing_answer_does_not(site, predict, tones):
     project = project_of(site, tones, ONE_CHUNK)
     predict.server.faults = [(200, {"text": ""}), (400, {"error": {"message": "Too loud."}})]
@@ -111,6 +112,7 @@ def test_silence_completes_a_task_but_a_missing_answer_does_not(site, predict, t
     assert drafts(site, project) == [" ".join(TONES[2:])]
 
 
+@pytest.mark.slow
 def test_a_model_without_word_times_needs_the_projects_cuts(site, predict, tones):
     predict.server.respond = lambda request: {"text": transcribe_tones(request)["text"]}
     project = project_of(site, tones, ONE_TONE_A_CHUNK)
@@ -124,6 +126,7 @@ def test_a_model_without_word_times_needs_the_projects_cuts(site, predict, tones
     assert drafts(site, project) == TONES
 
 
+@pytest.mark.slow
 def test_a_folder_of_recordings_and_chunks_survives_a_broken_file(predict, tones, tmp_path):
     folder = tmp_path / "talks"
     (folder / "deep").mkdir(parents=True)
@@ -137,6 +140,7 @@ def test_a_folder_of_recordings_and_chunks_survives_a_broken_file(predict, tones
     assert [row["label"] for row in predict.rows] == [*TONES, TONES[0]]
 
 
+@pytest.mark.slow
 def test_other_tools_can_name_a_recording_and_list_whispers_words(site, tones, tmp_path):
     project = project_of(site, tones, ONE_TONE_A_CHUNK)
     words = [
@@ -159,6 +163,7 @@ def test_other_tools_can_name_a_recording_and_list_whispers_words(site, tones, t
     assert tasks[1]["suggestion_words"] == [{"start": 1, "end": 2, "confidence": 0.5}]
 
 
+@pytest.mark.slow
 def test_words_can_come_with_a_task_number(site, tones, tmp_path):
     project = project_of(site, tones, ONE_CHUNK)
     (task,) = site.lead.call("GET", f"/api/v1/projects/{project['id']}/tasks")["tasks"]
@@ -168,6 +173,7 @@ def test_words_can_come_with_a_task_number(site, tones, tmp_path):
     assert desk(site, project)[0]["suggestion_words"] == [{"start": 3, "end": 5, "confidence": 0}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", ["[noise]", '["hello", "world"]', '[{"token": "Hello"}]'])
 def test_words_of_another_kind_do_not_stop_a_prediction_for_a_task_number(site, tones, tmp_path, words):
     project = project_of(site, tones, ONE_CHUNK)
@@ -177,6 +183,7 @@ def test_words_of_another_kind_do_not_stop_a_prediction_for_a_task_number(site, 
     assert drafts(site, project) == ["Hello, world."]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "own", [{}, {"id": "a", "start": "2024-05-01"}, {"start": 9, "end": 2}], ids=["text", "dates", "numbers"])
 def test_items_keep_their_own_columns_about_a_source(site, tmp_path, own):
@@ -189,6 +196,7 @@ def test_items_keep_their_own_columns_about_a_source(site, tmp_path, own):
     assert task["chunk"]["metadata"] == origin | {name: value for name, value in own.items() if name != "id"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("columns", "expected"), [
     ({}, ["happy", None]),
     ({"text": "Sun."}, ["happy", None]),
@@ -206,6 +214,7 @@ def test_an_id_names_its_item_although_the_items_source_is_uploaded_too(site, tm
     assert drafts(site, project) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "ids"), [("a.csv", None), ("a.parquet", [1, 2, 3, 4]), ("a.feather", ["007", "7", "x", "y"])])
 def test_a_table_is_predicted_for_the_items_that_its_import_made(site, predict, tmp_path, name, ids):
@@ -222,6 +231,7 @@ def test_a_table_is_predicted_for_the_items_that_its_import_made(site, predict, 
     assert drafts(site, project) == ["happy", "sad", "sad", "happy"][:items]
 
 
+@pytest.mark.slow
 def test_uploaded_tables_and_texts_are_matched_by_their_passages(site, predict, tmp_path):
     predict.server.respond = judge_mood
     folder = tmp_path / "texts"
@@ -237,6 +247,7 @@ def test_uploaded_tables_and_texts_are_matched_by_their_passages(site, predict, 
     assert drafts(site, project) == ["happy", "sad", "sad", "happy", None, None, "happy", "sad"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "options", "answer", "draft"),
     [
@@ -269,6 +280,7 @@ def freeze(site, project, answer: str) -> None:
     site.lead.call("POST", f"/api/v1/projects/{project['id']}/versions", {"ratios": ratios})
 
 
+@pytest.mark.slow
 def test_a_version_in_remote_storage_is_sent_in_windows(storage, predict, tones, tmp_path):
     data = tmp_path / "data"
     with Server(data, ["--media", "s3://quorum"], storage.environment) as visitor:
@@ -285,6 +297,7 @@ def test_a_version_in_remote_storage_is_sent_in_windows(storage, predict, tones,
         assert "tiny@2: WER 83.3 %" in quorum("evaluate", *version, predict.out).stdout
 
 
+@pytest.mark.slow
 def test_a_version_of_imported_items_measures_the_model(site, predict, tmp_path):
     predict.server.respond = judge_mood
     pd.DataFrame({"id": range(4), "text": TEXTS}).to_csv(tmp_path / "a.csv", index=False)
@@ -314,6 +327,7 @@ def test_a_task_that_was_flagged_as_private_after_freezing_is_not_sent(site, pre
     assert sorted(map(asked, predict.server.requests)) == sorted(TEXTS[1:])
 
 
+@pytest.mark.slow
 def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, tones):
     refusals = []
 
@@ -339,6 +353,7 @@ def test_a_label_studio_backend_downloads_the_audio_from_the_command(predict, to
     assert refusals == [404] * len(predict.rows)
 
 
+@pytest.mark.slow
 def test_python_predicts_a_frame(predict):
     refusal = (400, {"error": {"message": "Too wet."}})
     predict.server.respond = lambda request: refusal if asked(request) == TEXTS[1] else judge_mood(request)

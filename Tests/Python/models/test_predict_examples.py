@@ -41,6 +41,7 @@ def sent(predict: Predict) -> list:
     return [json.loads(asked(request)) for request in predict.server.requests]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("columns", [
     ("prompt", "response"), ("question", "answer"), ("query", "response"), ("premise", "hypothesis"),
     ("instruction", "input", "output"), ("system", "Prompt", "Completion"), ("question", "context", "answer"),
@@ -56,6 +57,7 @@ def test_all_parts_of_an_example_are_sent_and_named(predict, columns, count):
     assert [json.loads(row["example"]) for row in predict.rows] == rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("row", [
     lambda n: {"question": f"What is {n} + {n}?", "answer": 2 * n},
     lambda n: {"question": sentence(n), "model_answer": f"In {1990 + n}"},
@@ -69,6 +71,7 @@ def test_short_and_constant_responses_are_sent_beside_a_label(predict, row):
     assert sent(predict) == [row(n) for n in range(6)]
 
 
+@pytest.mark.slow
 def test_a_chat_is_sent_whole_unless_its_last_reply_is_the_label(predict):
     def chats(reply) -> list[list[dict]]:
         return [
@@ -82,6 +85,7 @@ def test_a_chat_is_sent_whole_unless_its_last_reply_is_the_label(predict):
     assert "'messages' without its last reply" in done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("labels", [
     lambda n: {"label": ["pass", "fail"][n % 2], "rationale": sentence(n)},
     lambda n: {"target": ["PASS", "Fail"][n % 2]},
@@ -100,6 +104,7 @@ def test_labels_are_not_sent(predict, labels):
     assert sent(predict) == rows and summary["columns"][0]["left_out"] == list(labels(0))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("option", "answers", "reply"), [
     ("--labels=" + ",".join(f"topic_{n}" for n in range(30)), [f"Topic {n}" for n in range(30)], {"label": "topic_1"}),
     ("--scale=0-100", list(range(30)), {"rating": 3}),
@@ -113,6 +118,7 @@ def test_a_response_column_that_holds_the_asked_answers_is_not_sent(predict, opt
     assert list(map(asked, predict.server.requests)) == [row["question"] for row in rows]
 
 
+@pytest.mark.slow
 def test_the_solution_of_a_multiple_choice_question_is_not_sent(predict):
     predict.server.respond = lambda _: chat_answer(label="A")
     rows = [{"question": sentence(n), "choices": [sentence((n, side)) for side in "ab"]} for n in range(6)]
@@ -121,6 +127,7 @@ def test_the_solution_of_a_multiple_choice_question_is_not_sent(predict):
     assert sent(predict) == rows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["text", "response"])
 def test_a_named_text_column_is_sent_alone(predict, column):
     rows = examples("text", "prompt", "response")
@@ -128,6 +135,7 @@ def test_a_named_text_column_is_sent_alone(predict, column):
     assert list(map(asked, predict.server.requests)) == [row[column] for row in rows]
 
 
+@pytest.mark.slow
 def test_a_comparison_gets_its_prompt_with_the_context(predict):
     predict.server.respond = lambda _: chat_answer(better="tie")
     rows = examples("instruction", "input", "a", "b")
@@ -137,6 +145,7 @@ def test_a_comparison_gets_its_prompt_with_the_context(predict):
     assert [json.loads(message["prompt"]) for message in sent(predict)] == prompts
 
 
+@pytest.mark.slow
 def test_responses_to_one_prompt_are_judged_apart_and_resumed(predict):
     rows = [row | {"prompt": sentence(0)} for row in examples("response")]
     first, second = table(predict, rows[:3], "first.jsonl"), table(predict, rows[3:], "second.jsonl")
@@ -147,6 +156,7 @@ def test_responses_to_one_prompt_are_judged_apart_and_resumed(predict):
     assert sent(predict) == rows and len({row["id"] for row in predict.rows}) == 6
 
 
+@pytest.mark.slow
 def test_an_output_of_the_prompts_alone_is_not_continued(predict):
     path = table(predict, examples("prompt", "response"))
     predict(path, VERDICTS, "--text=prompt")
@@ -156,6 +166,7 @@ def test_an_output_of_the_prompts_alone_is_not_continued(predict):
     assert predict.out.read_text() == written
 
 
+@pytest.mark.slow
 def test_predictions_for_whole_examples_reach_the_imported_items(site, predict):
     rows = examples("prompt", "response")
     path = table(predict, rows)
@@ -167,6 +178,7 @@ def test_predictions_for_whole_examples_reach_the_imported_items(site, predict):
     assert sent(predict) == rows and (done["items"], done["predictions"]) == (0, 6)
 
 
+@pytest.mark.slow
 def test_an_export_of_another_tool_is_sent_whole(predict):
     rows = examples("prompt", "response")
     path = predict.out.with_name("tasks.json")
@@ -176,6 +188,7 @@ def test_an_export_of_another_tool_is_sent_whole(predict):
     assert sent(predict) == rows
 
 
+@pytest.mark.slow
 def test_python_sends_whole_examples_and_names_their_columns(predict, capsys):
     rows = examples("question", "answer")
     result = quorum_data.predict(

@@ -53,6 +53,7 @@ def test_after_a_kill_only_a_free_request_is_repeated(predict, days, price):
     assert sorted(row["text"] for row in predict.rows) == TEXTS
 
 
+@pytest.mark.slow
 def test_a_model_with_a_key_counts_as_paid_even_without_a_price(predict, days):
     predict.server.faults = ["half"]
     for _ in range(2):
@@ -61,6 +62,7 @@ def test_a_model_with_a_key_counts_as_paid_even_without_a_price(predict, days):
     assert predict.server.requests[0].headers["Authorization"] == "Bearer sk-mine"
 
 
+@pytest.mark.slow
 def test_ctrl_c_waits_for_the_response_on_its_way(predict, days):
     predict.server.faults = ["slow"]
     with predict.start(*days, PRICED, "--requests-per-minute=1") as process:
@@ -73,6 +75,7 @@ def test_ctrl_c_waits_for_the_response_on_its_way(predict, days):
     assert sorted(sent(predict)) == TEXTS
 
 
+@pytest.mark.slow
 def test_the_spending_limit_counts_earlier_runs(predict, days):
     for _ in range(2):
         summary = predict(*days, PRICED, "--spending-limit=0.3", status=1)
@@ -81,6 +84,7 @@ def test_the_spending_limit_counts_earlier_runs(predict, days):
     assert sent(predict) == TEXTS
 
 
+@pytest.mark.slow
 def test_a_busy_server_costs_nothing_and_a_longer_table_only_its_new_rows(predict, days):
     predict.server.faults = [None, (503, {})]
     summary = predict(*days, PRICED, "--patience=0", status=1)
@@ -91,6 +95,7 @@ def test_a_busy_server_costs_nothing_and_a_longer_table_only_its_new_rows(predic
     assert "line 1 has a different text for days.csv, item 0" in predict(*days, status=2)["error"]["message"]
 
 
+@pytest.mark.slow
 def test_a_wrong_address_leaves_nothing_behind(predict, days, tmp_path):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
@@ -117,6 +122,7 @@ def test_other_content_is_never_overwritten_or_mixed_in(predict, days):
     assert predict.out.read_text() == "My notes" and not journal.exists() and sent(predict) == TEXTS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

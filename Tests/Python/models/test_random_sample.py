@@ -14,6 +14,7 @@ def good_at_the_first_topic(topic: str, _: float) -> float:
     return 0 if topic == TOPICS[0] else 0.3
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_it_is_served_in_random_order_among_the_others_and_without_suggestions(team):
     desk = Desk(team, tickets(400), dispatch={"prefill": True})
@@ -46,6 +47,7 @@ def test_groups_join_whole_and_later_uploads_at_the_same_rate(team):
     assert binomtest(len(groups), 200, 0.3).pvalue > 1e-6
 
 
+@pytest.mark.slow
 def test_a_project_with_few_groups_is_proposed_single_tasks(sqlite_team):
     rows = tickets(4000)
     for ticket in rows:
@@ -71,6 +73,7 @@ def test_two_large_groups_among_many_small_ones_are_not_drawn_whole(sqlite_team)
     assert not desk.sample["is_representative"] and desk.call("POST", "versions", {})["test_origin"] == "chosen"
 
 
+@pytest.mark.slow
 def test_accuracy_on_a_sorted_file_is_representative_only_with_a_sample(team):
     desk = Desk(team, tickets(1600, good_at_the_first_topic))
     desk.label(list(desk.tickets)[:300])
@@ -150,6 +153,7 @@ def test_the_holdout_is_its_share_and_other_settings_leave_it_alone(sqlite_team)
         edit(holdout=0.1)
 
 
+@pytest.mark.slow
 def test_a_connected_model_is_also_sent_the_labeled_part(tmp_path):
     def respond(_):
         return {"choices": [{"message": {"content": '{"label": "login"}'}, "finish_reason": "stop"}]}

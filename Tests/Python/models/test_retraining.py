@@ -117,6 +117,7 @@ def events_of(receiver: Receiver, count: int) -> list[dict]:
     return [json.loads(body)["data"] for _, _, body in receiver.wait(count)]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("options", "items"), [
     ("--since-model", "degh"),
     ("--since-model one", "bcdegh"),
@@ -143,6 +144,7 @@ def test_an_export_of_corrections_keeps_its_splits_and_names_the_model(pets, exp
     assert quorum("export", "verify", corrections.folder).returncode == 0
 
 
+@pytest.mark.slow
 def test_later_predictions_and_renamed_labels_do_not_change_an_export(site, export):
     project = two_rounds(site)
     before = export(project, "--since-model", "--corrected")
@@ -155,6 +157,7 @@ def test_later_predictions_and_renamed_labels_do_not_change_an_export(site, expo
     assert files_of(after.folder) == files_of(before.folder)
 
 
+@pytest.mark.slow
 def test_an_unknown_model_or_an_empty_selection_lists_the_models(site, pets, export):
     unknown = export(pets, "--since-model", "three")
     assert unknown.returncode == 2 and 'choose one of "two", "one"' in unknown.stderr and not unknown.folder.exists()
@@ -197,6 +200,7 @@ def test_the_count_is_that_of_the_export(pets):
     assert pets.counts() == ("two", 4, 4)
 
 
+@pytest.mark.slow
 def test_a_trainer_hears_once_of_each_batch_of_new_labels(site):
     project = Pets.with_items(site, "abcdefghi")
     assert project.call("GET", "/model/retraining") == {

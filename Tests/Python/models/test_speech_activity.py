@@ -39,11 +39,13 @@ def test_music_is_not_transcribed_unless_that_is_asked_for(tmp_path):
     assert forced["predicted"] == labeled["predicted"] == summary["silent"] + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("music", "sent"), [(5, 1), (0, 0)], ids=["perhaps a song", "silence"])
 def test_a_recording_without_any_speech_is_sent_if_it_has_sound(tmp_path, music, sent):
     assert len(predicted(tmp_path, paused_speech(music=music)[0], {"text": "la"})[1]) == sent
 
 
+@pytest.mark.slow
 def test_a_projects_run_counts_what_it_did_not_send(tmp_path, database):
     with (running_site(tmp_path / "data", database, {"QUORUM_PRIVATE_MODELS": "1"}) as site,
           ModelServer(lambda _: {"text": "music"}) as server):
@@ -72,6 +74,7 @@ def test_runs_and_exports_read_the_pauses_from_remote_storage(storage, tmp_path)
     assert any(key.endswith("captions/Übung 2.srt") for key in storage.keys("pauses/"))
 
 
+@pytest.mark.slow
 def test_words_leave_the_pauses_with_their_sentence(tmp_path):
     audio, (first, second) = paused_speech(1, 8, music=4)
     reply = heard(
@@ -84,6 +87,7 @@ def test_words_leave_the_pauses_with_their_sentence(tmp_path):
     assert [start for start, *_ in cues] == pytest.approx([first, second], abs=0.25)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("milliseconds", "is_speech"), [(30, False), (200, True)])
 def test_a_sound_that_is_shorter_than_any_word_gets_none(tmp_path, milliseconds, is_speech):
     audio, [start] = paused_speech(1, music=6)
@@ -100,18 +104,21 @@ def test_a_sound_that_is_shorter_than_any_word_gets_none(tmp_path, milliseconds,
     assert cues_of(tmp_path / "talk.srt")[0][0] == pytest.approx(1 if is_speech else start, abs=0.25)
 
 
+@pytest.mark.slow
 def test_a_sentence_that_the_chunker_took_for_music_keeps_its_time(tmp_path):
     audio, [start] = paused_speech(3, music=6)
     predicted(tmp_path, audio, heard(("We", 1, 2), ("sing.", 2, 3), ("Please.", start, start + 0.3)), out="talk.srt")
     assert cues_of(tmp_path / "talk.srt")[0] == (1, 3, "We sing.")
 
 
+@pytest.mark.slow
 def test_captions_follow_the_speech_without_word_times(tmp_path):
     audio, starts = paused_speech(3, 0.3, 2)
     predicted(tmp_path, audio, {"text": TEXT}, out="talk.srt")
     assert [start for start, *_ in cues_of(tmp_path / "talk.srt")] == pytest.approx(starts, abs=0.25)
 
 
+@pytest.mark.slow
 def test_a_server_detects_the_language_of_a_recording_once(tmp_path):
     reply = {"text": SENTENCES["agent-pass"], "language": "english"}
     summary, requests = predicted(tmp_path, paused_speech(0, 31, 31)[0], reply, "--window=0")
@@ -119,6 +126,7 @@ def test_a_server_detects_the_language_of_a_recording_once(tmp_path):
     assert summary["detected_languages"] == {"en": 1}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("stated", "sent"), [
     ("deu", ["de"]), ("swh", ["sw"]), ("yue", ["yue"]), ("nb-NO", ["no"]), ("iw", ["he"]), ("mo", ["ro"]),
     ("zu", ["zu"]), ("tlh", None)])

@@ -49,6 +49,7 @@ def test_speech_that_vllm_leaves_out_of_verbose_json_is_not_lost(chunks, tmp_pat
     assert not closed or sum(map(is_verbose, requests)) == 1
 
 
+@pytest.mark.slow
 def test_silence_at_the_start_does_not_cost_the_word_times(chunks, tmp_path):
     def respond(request):
         words = [word for word in tones_in(request) if word["word"] != " tone300"]
@@ -74,6 +75,7 @@ def whisper_cpp(lines: list[str], default_language: str = "english"):
     return respond
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("lines", "label"), [
     ([" this A", "sterisk server", " is down"], "this Asterisk server is down"),
     (["我在北", "京"], "我在北京"),
@@ -85,6 +87,7 @@ def test_a_line_break_of_whisper_cpp_does_not_break_a_word(chunks, tmp_path, lin
     assert [row["label"] or "" for row in rows] == [label] * 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["", "/v1", "/inference"])
 def test_whisper_cpp_is_found_at_its_own_path_and_asked_to_detect_the_language(chunks, tmp_path, path):
     _, requests = transcribed(whisper_cpp([" Oui"]), chunks, tmp_path, "--endpoint={url}" + path)
@@ -92,11 +95,13 @@ def test_whisper_cpp_is_found_at_its_own_path_and_asked_to_detect_the_language(c
     assert requests[-1].form["language"] == ["auto"]
 
 
+@pytest.mark.slow
 def test_the_language_that_whisper_cpp_was_started_with_stands(chunks, tmp_path):
     _, requests = transcribed(whisper_cpp([" Ja"], "german"), chunks, tmp_path, "--window=0")
     assert not any("language" in request.form for request in requests)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "billed"), [("gpt-transcribe", 3), ("my-deployment", 4)])
 def test_gpt_transcribe_gets_the_language_in_the_field_that_it_reads(chunks, tmp_path, name, billed):
     def respond(request):
@@ -111,6 +116,7 @@ def test_gpt_transcribe_gets_the_language_in_the_field_that_it_reads(chunks, tmp
     assert [(row["label"], row["score"]) for row in rows] == [("no", 1)] * 3 and len(requests) == billed + 1
 
 
+@pytest.mark.slow
 def test_a_server_with_only_plain_text_still_gets_the_language(chunks, tmp_path):
     def respond(request):
         if is_verbose(request) or "include[]" in request.form:

@@ -62,6 +62,7 @@ def trainer_after(steps: int, voice: Voice, job: int) -> psutil.Process:
     return trainer
 
 
+@pytest.mark.slow
 def test_a_model_is_traced_backed_up_and_erased_with_its_data(tmp_path, toy):
     with deployment(tmp_path, "sqlite", **toy) as service:
         voice = Voice(service)
@@ -127,6 +128,7 @@ def test_what_keeps_a_training_from_starting_is_said(tmp_path):
         assert_refused(voice.root, "turned_off", "turned training off")
 
 
+@pytest.mark.slow
 def test_trainings_take_turns_hold_nothing_up_and_end_with_an_erasure(tmp_path, toy):
     with deployment(tmp_path, "postgres", **toy) as service:
         voice = Voice(service)

@@ -48,6 +48,7 @@ def test_training_has_new_labels_and_the_splits_of_the_next_version(service):
     assert project.splits("v3") == learned
 
 
+@pytest.mark.slow
 def test_training_holds_out_the_test_rows_of_filtered_versions_and_despite_later_ties(service):
     project = Dictation(service)
     tasks = add_clips(project, 10)
@@ -65,6 +66,7 @@ def test_training_holds_out_the_test_rows_of_filtered_versions_and_despite_later
         train(project)
 
 
+@pytest.mark.slow
 def test_snapshot_starts_no_retention_and_passes_on_no_splits(service):
     project, twin = Dictation(service), Dictation(service, "Twin")
     for each in (project, twin):
@@ -84,6 +86,7 @@ def test_snapshot_starts_no_retention_and_passes_on_no_splits(service):
     assert len(project.call("GET", "storage/retention")["expired"]) == 15
 
 
+@pytest.mark.slow
 def test_one_speaker_is_divided_although_the_project_has_a_version(service):
     project = Dictation(service, clips_per_speaker=10)
     add_clips(project, 10)

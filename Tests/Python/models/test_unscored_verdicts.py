@@ -22,6 +22,7 @@ def test_only_a_threshold_of_zero_accepts_them(team):
     assert [desk.call("POST", "acceptances", rule | {"threshold": low})["accepted"] for low in (0.01, 0)] == [0, 30]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_good_judge_is_offered_whole_and_keeps_its_bound(team):
     desk = judged(team, 0.01)
@@ -33,6 +34,7 @@ def test_a_good_judge_is_offered_whole_and_keeps_its_bound(team):
     assert sum(ticket.is_wrong for ticket in rest) <= offer["max_errors"]
 
 
+@pytest.mark.slow
 def test_a_bad_judge_is_offered_nothing(sqlite_team):
     desk = judged(sqlite_team, 0.3)
     desk.call("PUT", "sample", {})

@@ -37,6 +37,7 @@ def test_verdicts_and_reasons_are_hidden_until_revealed_and_then_bar_the_reader(
     assert project.search.row("r2", model="judge")["prediction"] and still_asked(project) == {"r1", "r3"}
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_filter_by_verdict_tells_nothing_about_the_waiting_sample(service):
     project = Graded(service, "Filter", replies(30))
@@ -60,6 +61,7 @@ def test_filter_by_verdict_tells_nothing_about_the_waiting_sample(service):
         project.items(verdict="pass")
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_nothing_acts_on_a_part_of_a_verdict(service):
     project = Graded(service, "Partial", replies(30))
@@ -87,6 +89,7 @@ def test_nothing_acts_on_a_part_of_a_verdict(service):
     assert discard(reveal=True, sample=False) == len(passed - set(drawn))
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_run_over_labeled_tasks_does_not_give_gold_away(service):
     settings = {"policy": "2/2", "dispatch": {"prefill": True}, "gold": {"rate": 0.5}}
@@ -111,6 +114,7 @@ def test_run_over_labeled_tasks_does_not_give_gold_away(service):
         assert all(True in found for found in prefilled("ben").values())
 
 
+@pytest.mark.slow
 def test_download_has_the_verdict_and_the_reason(service):
     safe = {"name": "safe", "kind": "classification", "labels": ["yes", "no"]}
     form = {"fields": [{"name": "text", "type": "text"}], "questions": [safe, {"name": "tone", "kind": "rating"}]}

@@ -94,6 +94,7 @@ def test_sound_text_is_decoded_once(scripted):
     assert (text, segment.runaway) == (SENTENCE, None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", [
     said(PHRASE, PHRASE * 3), said(PHRASE, PHRASE * 20, ends=False), said(" Old dough.", logprob=-1.5),
     said(PHRASE * 12)], ids=["short loop that ends", "endless loop", "improbable", "compresses too well"])
@@ -103,46 +104,54 @@ def test_suspect_text_gives_way_to_the_best_sample(scripted, first):
     assert (text, segment.runaway) == (SENTENCE, None)
 
 
+@pytest.mark.slow
 def test_greedy_text_restores_a_skipped_passage_but_adds_no_loop(scripted):
     assert scripted((said(" Fold the middle."), said(SENTENCE, logprob=-0.4)))[0] == SENTENCE
     assert scripted((said(SENTENCE), said(SENTENCE.replace("dough", "door in"))))[0] == SENTENCE
     assert scripted((said(SENTENCE), said(SENTENCE, PHRASE * 4)))[0] == SENTENCE
 
 
+@pytest.mark.slow
 def test_spoken_repeats_are_not_replaced_by_a_shorter_sample(scripted):
     text, [segment] = scripted(said(PHRASE * 12, logprob=-0.1), [said(PHRASE, logprob=-0.3)])
     assert (text, segment.runaway) == (PHRASE * 12, None)
 
 
+@pytest.mark.slow
 def test_lasting_loop_is_cut_and_marked_and_not_replaced_by_nonsense(scripted):
     text, [segment] = scripted(said(" Rest" + PHRASE, PHRASE * 20, ends=False), [said(" Zip quo.", logprob=-3)])
     assert (text, segment.runaway) == (" Rest" + PHRASE, (0.08, 4))
     assert [word.probability for word in segment.words] == [0] * 4
 
 
+@pytest.mark.slow
 def test_looping_window_is_halved_only_once(scripted):
     loop = said(PHRASE, PHRASE * 20, ends=False)
     text, [first, second] = scripted(loop, [loop], said(SENTENCE), loop, [loop], seconds=28)
     assert (text, first.runaway, second.runaway) == (SENTENCE + PHRASE, None, (round(second.start, 2), 28))
 
 
+@pytest.mark.slow
 def test_doubtful_window_keeps_only_a_probable_text(scripted):
     assert scripted(said(" Thank you.", logprob=-0.65), speech=0.05, prompt=GLOSSARY)[1] == []
     assert scripted(said(PHRASE, PHRASE * 20, ends=False), [], speech=0.05)[1] == []
     assert scripted(said(SENTENCE), speech=0.05)[0] == SENTENCE
 
 
+@pytest.mark.slow
 def test_long_text_in_an_unfamiliar_language_stays(scripted):
     text = " Mba'éichapa reiko, che angirũ? Ko ára iporã, ha jaháta ñemuhãme ko pyhareve."
     assert scripted(said(text, logprob=-1.4), [], speech=0.2)[0] == text
 
 
+@pytest.mark.slow
 def test_prompt_is_dropped_after_an_echo_or_a_loop(scripted):
     assert scripted(said(SENTENCE + " Grafana."), said(SENTENCE), said(SENTENCE), prompt=GLOSSARY)[0] == SENTENCE
     assert scripted(said(" SQL,", " SQL," * 9), said(SENTENCE), prompt=GLOSSARY)[0] == SENTENCE
     assert scripted(said(" Ask Nguyen."), said(" Ask win."), prompt=GLOSSARY)[0] == " Ask Nguyen."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("text", "unprompted", "is_echo"), [
     ("We run Kubernetes and SQL.", "We run Cooper Netties and sequel.", False),
     ("Kubernetes, Grafana, Prometheus.", "Cuba netties, graph Anna, promethius.", False),
@@ -154,6 +163,7 @@ def test_echo_differs_from_a_respelled_term(scripts, text, unprompted, is_echo):
     assert scripts.doubts.echoes(GLOSSARY, text, unprompted) == is_echo
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("texts", "joined"), [
     (["a month.", "Two"], "a month. Two"), ([" a month.", "", " Two"], "a month. Two"),
     (["좋다.", "오늘"], "좋다. 오늘"), ([" 你好。", " 今天"], "你好。今天"), (["สวัสดี", "ครับ"], "สวัสดีครับ")])
@@ -161,6 +171,7 @@ def test_windows_are_joined_as_their_script_is_written(scripts, texts, joined):
     assert scripts.model.text_of([SimpleNamespace(text=text) for text in texts]) == joined
 
 
+@pytest.mark.slow
 def test_searches_agree_with_transformers_and_repeat(scripts, toy):
     import torch
 
@@ -187,6 +198,7 @@ def test_searches_agree_with_transformers_and_repeat(scripts, toy):
             assert attempt.logprob == pytest.approx(logprob(attempt.tokens), abs=1e-3)
 
 
+@pytest.mark.slow
 def test_beams_find_the_text_that_begins_with_the_second_best_token(scripts):
     import torch
 

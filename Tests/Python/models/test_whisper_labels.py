@@ -36,6 +36,7 @@ def test_loss_covers_a_leading_space_and_not_the_position_of_no_speech(whisper):
         f"{task} Two loaves.<|endoftext|>", f"{task}<|endoftext|>"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("texts", "may_begin"), [(["See (1).", "(2) Rest."], False), (["(laughs) Yes."] * 3, True)])
 def test_bracket_may_begin_a_text_only_if_transcripts_often_do(whisper, texts, may_begin):
     from quorum_data.whisper._train import _configure_generation
@@ -48,6 +49,7 @@ def test_bracket_may_begin_a_text_only_if_transcripts_often_do(whisper, texts, m
     assert config.eos_token_id not in config.begin_suppress_tokens
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("files", "chosen", "threads"), [
     ({"cpu.max": "250000 100000"}, None, "3"), ({"cpu.max": "250000 100000"}, "5", "5"),
     ({"cpu.max": "max 100000"}, None, None), ({}, None, None),

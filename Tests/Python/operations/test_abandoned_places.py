@@ -40,6 +40,7 @@ def test_a_restore_reads_the_log_where_the_files_have_moved(tmp_path, storage):
     assert "is missing" in run(*restore, str(tmp_path / "c"), environment=storage.environment, code=2).stderr
 
 
+@pytest.mark.slow
 def test_losing_the_log_is_said_to_bring_erased_data_back(tmp_path):
     with deployment(tmp_path, "postgres") as service:
         service.running.close()
@@ -60,6 +61,7 @@ def moved(tmp_path):
         service.running.close()
 
 
+@pytest.mark.slow
 def test_commands_refuse_the_sqlite_file_once_postgresql_is_in_use(moved, tmp_path):
     service, database = moved
     service.database = database
@@ -76,6 +78,7 @@ def test_commands_refuse_the_sqlite_file_once_postgresql_is_in_use(moved, tmp_pa
     assert "is outdated" in done.stderr and json.loads(done.stdout) and done.returncode == 0
 
 
+@pytest.mark.slow
 def test_answers_given_on_sqlite_after_the_move_are_not_left_behind(moved):
     service, database = moved
     service.restart()
@@ -85,6 +88,7 @@ def test_answers_given_on_sqlite_after_the_move_are_not_left_behind(moved):
     assert done.returncode == 2 and "run quorum database move again" in done.stderr
 
 
+@pytest.mark.slow
 def test_an_import_into_sqlite_after_the_move_is_not_left_behind(moved, tmp_path):
     service, database = moved
     (tmp_path / "late.csv").write_text("text\nA late row\n")
@@ -96,6 +100,7 @@ def test_an_import_into_sqlite_after_the_move_is_not_left_behind(moved, tmp_path
     service.start()
 
 
+@pytest.mark.slow
 def test_the_claim_after_a_restore_erases_again_before_any_server_starts(tmp_path):
     with deployment(tmp_path, "postgres") as service:
         root = with_two_speakers(service)

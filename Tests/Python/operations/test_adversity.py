@@ -171,6 +171,7 @@ def test_a_clock_that_jumps_by_an_hour_loses_nothing(tmp_path):
         work.check()
 
 
+@pytest.mark.slow
 def test_a_database_that_was_gone_is_found_again(tmp_path):
     if "QUORUM_TEST_POSTGRES" not in os.environ:
         pytest.skip("PostgreSQL is under test only where scripts/test.sh starts one")

@@ -189,6 +189,7 @@ def jobs(tmp_path_factory, fault):
         yield Jobs(service)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind, fault_name, arguments, expected", list(cases()))
 def test_a_failure_has_the_right_status_and_message(jobs, fault, kind, fault_name, arguments, expected):
     with fault.during(fault_name, kind.command):

@@ -7,6 +7,7 @@ import pytest
 from support.lifecycle import quorum
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("command, typed, meant", [
     ("measure", "--baseline", "--compare"),
     ("mapreduce report", "--baseline", "--compare"),
@@ -30,6 +31,7 @@ def test_synonym_of_an_option_is_refused_with_a_suggestion(command, typed, meant
         2, f"Error: Unknown option '{typed}'. Did you mean '{meant}'?")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("typed, meant", [
     ("--write-clean", "--out"), ("--clean-plan", "--plan"),
     *((name, name) for name in (
@@ -46,6 +48,7 @@ def help_of(command: str) -> str:
     return quorum(*command.split(), "--help").stdout
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("line, message", [
     ("mesure t.csv", "Unknown command 'mesure'. Did you mean 'quorum measure'?"),
     ("check t.csv", "Unknown command 'check'. Did you mean 'quorum measure'?"),

@@ -60,6 +60,7 @@ def test_a_chunk_that_was_replaced_by_another(service, arrival):
     assert_found(service, service.freeze(root), first)
 
 
+@pytest.mark.slow
 def test_a_picture_with_one_other_byte(service):
     root = picture_project(service)
     service.call("POST", f"{root}/imports", zipped({"one.png": encoded(scene(1))}), filename="set.zip")
@@ -69,6 +70,7 @@ def test_a_picture_with_one_other_byte(service):
     assert_found(service, service.freeze(root), file)
 
 
+@pytest.mark.slow
 def test_an_import_that_fills_the_disk_gets_507(tmp_path):
     picture = encoded(scene(1)) + bytes(9_000_000)
     table = lines({"image": "data:image/png;base64," + base64.b64encode(picture).decode()}).encode()
@@ -80,6 +82,7 @@ def test_an_import_that_fills_the_disk_gets_507(tmp_path):
                 service.call("POST", f"{root}/imports", content, filename=name)
 
 
+@pytest.mark.slow
 def test_the_server_warns_of_a_database_that_is_not_utf8(tmp_path):
     with postgres_database(migrated=False) as url:
         psql = ["psql", url, "--no-psqlrc", "-Atc"]

@@ -164,6 +164,7 @@ def assert_work_goes_on(lead: Client, annotator: Client, root: str, label: str) 
     assert lead.call("GET", "/api/v1/audit/verification")["is_intact"]
 
 
+@pytest.mark.slow_variants("90")
 @pytest.mark.parametrize(
     "schema", [22, *(pytest.param(schema, marks=pytest.mark.slow(release=True)) for schema in (44, 63, 81)), 90, 101])
 def test_a_data_folder_of_a_release_moves(tmp_path, blank_postgres, schema):
@@ -186,6 +187,7 @@ def test_a_data_folder_of_a_release_moves(tmp_path, blank_postgres, schema):
             receiver.wait(1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(quick_or_whole(1, 8)))
 def test_a_random_history_moves_and_goes_on(tmp_path, blank_postgres, seed):
     kind, weights = [
@@ -250,6 +252,7 @@ def database_with(options: str):
         yield url
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [
     "", "LOCALE_PROVIDER icu ICU_LOCALE 'tr-TR' LOCALE 'C.utf8'"], ids=["plain locale", "Turkish locale"])
 def test_awkward_texts_move_exactly(tmp_path, options):
@@ -274,6 +277,7 @@ def test_awkward_texts_move_exactly(tmp_path, options):
             assert_work_goes_on(service.client(), service.client("ann"), "/api/v1" + root, "cat")
 
 
+@pytest.mark.slow
 def test_answers_in_the_log_of_a_killed_server_move_too(tmp_path, blank_postgres):
     with deployment(tmp_path, "sqlite") as service:
         root = add_project(service, ["One", "Two", "Three"])
@@ -288,6 +292,7 @@ def test_answers_in_the_log_of_a_killed_server_move_too(tmp_path, blank_postgres
             assert_work_goes_on(service.client(), service.client("ann"), "/api/v1" + root, "cat")
 
 
+@pytest.mark.slow
 def test_a_second_move_changes_nothing_and_says_so(data, blank_postgres):
     first = move(data, blank_postgres)
     moved = postgres_tables(blank_postgres)
@@ -362,6 +367,7 @@ def kill_when(condition, command: list, scratch: Path) -> bool:
     return process.returncode != 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["folder", "backup"])
 def test_a_move_that_is_killed_can_be_repeated(data, prepared, tmp_path, source):
     """It is killed after shares of its usual time, and as soon as others can see its tables."""

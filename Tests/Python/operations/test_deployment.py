@@ -28,12 +28,14 @@ COMPOSE = yaml.safe_load((REPOSITORY / "compose.yaml").read_text())
 UNIT = REPOSITORY / "deploy" / "quorum.service"
 
 
+@pytest.mark.slow
 def test_hadolint_finds_nothing():
     hadolint = Path(sys.executable).with_name("hadolint")
     done = subprocess.run([hadolint, REPOSITORY / "Dockerfile"], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stdout) == (0, "")
 
 
+@pytest.mark.slow
 def test_systemd_takes_the_unit(tmp_path):
     if not shutil.which("systemd-analyze"):
         pytest.skip("systemd-analyze is part of Debian's package systemd")
@@ -45,12 +47,14 @@ def test_systemd_takes_the_unit(tmp_path):
     assert own == []
 
 
+@pytest.mark.slow
 def test_the_unit_allows_gpus_and_no_other_devices():
     settings = re.findall(r"^\w+=.*", UNIT.read_text(), re.MULTILINE)
     assert {"DevicePolicy=closed", "DeviceAllow=char-nvidia* rw"} <= set(settings)
     assert not any(setting.startswith("PrivateDevices=") for setting in settings)
 
 
+@pytest.mark.slow
 def test_compose_builds_the_image_once_and_never_pulls_it():
     users = {name: service for name, service in COMPOSE["services"].items() if service["image"] == "quorum"}
     assert [name for name, service in users.items() if "build" in service] == ["server"]
@@ -58,16 +62,19 @@ def test_compose_builds_the_image_once_and_never_pulls_it():
     assert "server" in users["worker"]["depends_on"]
 
 
+@pytest.mark.slow
 def test_compose_waits_for_the_database_that_listens_on_the_network():
     assert "--host=127.0.0.1" in COMPOSE["services"]["database"]["healthcheck"]["test"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["server", "worker"])
 def test_containers_can_spill_to_disk(name):
     service = COMPOSE["services"][name]
     assert service["environment"]["TMPDIR"] == "/var/tmp" and "/var/tmp" in service["volumes"]
 
 
+@pytest.mark.slow
 def test_health_checks_bypass_a_proxy(monkeypatch):
     with LoopbackService(lambda _: Response()) as server, LoopbackService(lambda _: Response(status=502)) as proxy:
         monkeypatch.setenv("http_proxy", proxy.url)
@@ -76,6 +83,7 @@ def test_health_checks_bypass_a_proxy(monkeypatch):
     assert COMPOSE["services"]["storage"]["environment"]["http_proxy"] == ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variables, command", [
     (IMAGE_VARIABLES, "docker build --build-arg EXTRA=models --tag quorum ."),
     (COMPOSE["services"]["worker"]["environment"], "QUORUM_EXTRA=models docker compose up --build --detach"),
@@ -92,6 +100,7 @@ def test_a_container_without_models_says_how_to_build_one_with_them(tmp_path, mo
     assert command in " ".join(done.stderr.split()) and "pip install" not in done.stderr
 
 
+@pytest.mark.slow
 def test_the_image_gets_its_extra_from_the_wheel_and_refuses_an_unknown_one():
     """`echo` stands in for pip."""
     install = [REPOSITORY / "packaging/install-extra.sh", "echo", "a.whl"]
@@ -100,6 +109,7 @@ def test_the_image_gets_its_extra_from_the_wheel_and_refuses_an_unknown_one():
     assert subprocess.run([*install, "model"], capture_output=True, check=False).returncode == 1
 
 
+@pytest.mark.slow
 def test_what_compose_starts_works_together(postgres, tmp_path):
     """The commands of all but the database with their environment; the worker cuts what the server takes."""
     [port] = free_ports(1)
@@ -131,6 +141,7 @@ def test_what_compose_starts_works_together(postgres, tmp_path):
     assert codes == [0, 0]
 
 
+@pytest.mark.slow
 def test_any_password_of_the_database_will_do(tmp_path):
     """Compose puts it where libpq reads it; the server's own processes get it too."""
     password = "a/b@c%2F:d?e#f 'g\" h&i=j"

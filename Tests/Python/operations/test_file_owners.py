@@ -65,6 +65,7 @@ def test_a_folder_with_files_of_another_database(tmp_path):
     assert (data / key).exists()
 
 
+@pytest.mark.slow
 def test_a_service_within_the_place_of_another(storage, tmp_path):
     outer, inner = tmp_path / "outer", tmp_path / "inner"
     serve_once(outer, ["--media", "s3://quorum/outer"], storage.environment)
@@ -85,6 +86,7 @@ def test_a_service_within_the_place_of_another(storage, tmp_path):
     assert storage.keys("outer/") == kept - {"outer/media/owner.json"}
 
 
+@pytest.mark.slow
 def test_a_move_into_files_of_others(storage, tmp_path):
     data, other = tmp_path / "data", f"taken/blobs/ab/{DIGEST}"
     key = serve_once(data, ["--workers", "0"])
@@ -108,6 +110,7 @@ def test_a_move_into_files_of_others(storage, tmp_path):
     assert storage.keys("taken/") == {f"taken/{key}", "taken/media/999/1-1/0.flac", "taken/owner.json"}
 
 
+@pytest.mark.slow
 def test_a_server_without_workers_keeps_the_mark(storage, tmp_path):
     data, options = tmp_path / "data", ["--workers", "0", "--media", "s3://quorum/kept"]
     serve_once(data, options, storage.environment)
@@ -136,6 +139,7 @@ def test_a_trial_restore_takes_nothing(storage, tmp_path):
             assert "already belong to this service" in said and "Stop" not in said
 
 
+@pytest.mark.slow
 def test_a_restored_folder_is_its_own(tmp_path):
     serve_once(tmp_path / "data", [])
     quorum("backup", "--data", str(tmp_path / "data"), "--out", str(tmp_path / "backup"))
@@ -144,6 +148,7 @@ def test_a_restored_folder_is_its_own(tmp_path):
         wait_for((tmp_path / "restored" / "owner.json").exists, "the mark")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mark", ["", "garbage", '{"schema": "quorum.owner/2", "owner": "x"}'])
 def test_a_mark_that_cannot_be_read(tmp_path, mark):
     data = tmp_path / "data"
@@ -160,6 +165,7 @@ def test_a_mark_that_cannot_be_read(tmp_path, mark):
         pass
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hours", ["0", "5"])
 def test_strays_of_work_under_way_are_not_asked_for(tmp_path, hours):
     refused = quorum("media", "verify", "--data", str(tmp_path), "--remove-strays", hours, code=2)

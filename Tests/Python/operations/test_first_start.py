@@ -4,6 +4,8 @@ import re
 import sqlite3
 from contextlib import closing
 
+import pytest
+
 from support.server import FULL_PASSWORD_COST, PASSWORD, Server, set_up_token
 
 
@@ -21,6 +23,7 @@ def test_on_sqlite_with_passwords_at_full_cost(tmp_path):
         assert re.findall(r"\$scrypt\$([^$]+)", "".join(connection.iterdump())) == ["ln=15,r=8,p=3"]
 
 
+@pytest.mark.slow
 def test_on_postgresql(tmp_path, blank_postgres):
     with Server(tmp_path / "data", ["--database", blank_postgres]) as visitor:
         assert set_up_and_log_in(visitor, tmp_path / "data") == "lead"

@@ -37,6 +37,7 @@ def test_an_admin_logs_in_and_frees_space(tmp_path):
         service.project("Another")
 
 
+@pytest.mark.slow
 def test_a_stop_leaves_room_to_start_again_and_a_lack_of_it_is_named(tmp_path):
     with SmallDisk(tmp_path / "disk", "48m") as disk, deployment(disk.place, "sqlite") as service:
         fill(disk, service)
@@ -48,6 +49,7 @@ def test_a_stop_leaves_room_to_start_again_and_a_lack_of_it_is_named(tmp_path):
         assert "disk is full" in quorum("serve", "--port", "0", "--data", service.data).stderr
 
 
+@pytest.mark.slow
 def test_a_purge_frees_a_full_disk(tmp_path):
     with SmallDisk(tmp_path / "disk", "48m") as disk, deployment(disk.place, "sqlite") as service:
         root = service.project("Large")
@@ -57,6 +59,7 @@ def test_a_purge_frees_a_full_disk(tmp_path):
         wait_for(lambda: not any((service.data / "exports").iterdir()), "the purge")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("format", ["csv", "xlsx"])
 def test_a_download_is_refused_or_whole(tmp_path, format):
     with SmallDisk(tmp_path / "disk", "48m") as disk, deployment(disk.place, "sqlite") as service:

@@ -39,6 +39,7 @@ def test_projects_take_turns_for_captions_in_the_order_of_the_places_shown(servi
     assert not any(job["place"] for job in jobs(service, *roots))
 
 
+@pytest.mark.slow
 def test_waiting_without_a_worker_shows_in_jobs_and_gauges(service):
     root, other = service.project("First"), service.project("Second")
     for project in (root, other):
@@ -65,6 +66,7 @@ def test_waiting_without_a_worker_shows_in_jobs_and_gauges(service):
     assert service.call("GET", "/workers")["live"] == 0
 
 
+@pytest.mark.slow
 def test_a_server_logs_the_start_and_end_of_a_migration(tmp_path, database):
     server = Server(older_data(90, tmp_path / "data", database), database)
     for expected in (["Migrating", "Migrated"], []):

@@ -49,6 +49,7 @@ def test_a_command_migrates_once_and_says_so(tmp_path, schema):
     assert (again.returncode, again.stderr) == (0, "")
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_new_database_has_the_schema_of_a_migrated_one(tmp_path, database):
     """Later migrations find constraints by their names and texts, which must not depend on a database's age."""

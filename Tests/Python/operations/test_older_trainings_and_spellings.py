@@ -49,6 +49,7 @@ def test_versions_of_trainings_become_snapshots_unless_exported_or_tagged(tmp_pa
         assert (listed(ONLY_TRAINED), expired(ONLY_TRAINED)) == ([("v2", None)], 6)
 
 
+@pytest.mark.slow
 def test_upgrade_note_finds_and_mends_respelled_labels(tmp_path, database):
     notes = (REPOSITORY / "CHANGELOG.md").read_text()
     query = re.search(r"SELECT a\.project, a\.id AS action.*?(?=```)", notes, re.DOTALL)[0]
@@ -70,6 +71,7 @@ def test_upgrade_note_finds_and_mends_respelled_labels(tmp_path, database):
         assert not affected()
 
 
+@pytest.mark.slow
 def test_number_that_was_erased_before_the_upgrade_is_not_reused(tmp_path, database):
     with upgraded(tmp_path, database) as lead:
         archive = zipped({"new.wav": bursts(1), "metadata.jsonl": '{"file_name": "new.wav"}'})

@@ -68,6 +68,7 @@ def problem_of(model: ModelServer, folder, host: str = HOST, **environment: str)
     return None if done.returncode == 0 and predict.rows[0]["label"] == "sad" else done.stdout + done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("variables", "method"), [
     ({"HTTP_PROXY": "http://{}/"}, "POST"),
     ({"http_proxy": "{}", "HTTP_PROXY": "unusable://", "ALL_PROXY": "unusable://"}, "POST"),
@@ -83,6 +84,7 @@ def test_a_request_goes_through_the_proxy_of_its_scheme(model, tmp_path, variabl
     assert model.requests[0].path == "/v1/chat/completions?a=b%20c"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hosts", ["*", "other, MODEL.invalid.", ".model.invalid", "*.invalid", HOST + ":{}"])
 def test_no_proxy_names_hosts_that_are_reached_directly(model, tmp_path, hosts):
     with ForwardProxy(model.url) as proxy:
@@ -90,6 +92,7 @@ def test_no_proxy_names_hosts_that_are_reached_directly(model, tmp_path, hosts):
     assert "cannot be resolved" in problem and not proxy.requests
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost"])
 def test_loopback_is_reached_directly(model, tmp_path, host):
     with ForwardProxy(model.url) as proxy:
@@ -105,6 +108,7 @@ def test_credentials_go_only_to_the_proxy(model, tmp_path):
         assert problem_of(model, tmp_path, HTTP_PROXY=f"http://corp%5Cann:se%40cr:et@{proxy.address}") is None
 
 
+@pytest.mark.slow
 def test_https_is_tunnelled_and_its_certificate_is_still_checked(tls_model, tmp_path):
     with ForwardProxy(tls_model.url, credentials="ann:secret") as proxy:
         problem = problem_of(tls_model, tmp_path, HTTPS_PROXY=f"ann:secret@{proxy.address}")
@@ -112,6 +116,7 @@ def test_https_is_tunnelled_and_its_certificate_is_still_checked(tls_model, tmp_
     assert proxy.requests == [("CONNECT", HOST)] and tls_model.names == [HOST]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variable", ["SSL_CERT_FILE", "CURL_CA_BUNDLE", "REQUESTS_CA_BUNDLE"])
 def test_a_certificate_in_the_environment_is_trusted(tls_model, tmp_path, variable):
     variables = {"SSL_CERT_DIR": str(tmp_path / "missing"), variable: str(tmp_path / "tls.pem")}
@@ -119,6 +124,7 @@ def test_a_certificate_in_the_environment_is_trusted(tls_model, tmp_path, variab
         assert problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.address, **variables) is None
 
 
+@pytest.mark.slow
 def test_a_folder_of_certificates_is_trusted_beside_a_file_that_has_none(tls_model, tmp_path):
     (tmp_path / "0123abcd.0").symlink_to("tls.pem")
     variables = {"SSL_CERT_DIR": str(tmp_path), "SSL_CERT_FILE": __file__}
@@ -126,6 +132,7 @@ def test_a_folder_of_certificates_is_trusted_beside_a_file_that_has_none(tls_mod
         assert problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.address, **variables) is None
 
 
+@pytest.mark.slow
 def test_a_proxy_that_fails_is_named_and_not_bypassed(tls_model, tmp_path):
     with ForwardProxy() as proxy:
         assert f"did not connect to {HOST}" in problem_of(tls_model, tmp_path, HTTPS_PROXY=proxy.url)
@@ -141,6 +148,7 @@ def test_the_configuration_shows_the_proxy_without_its_password():
     assert "HTTPS_PROXY = http://proxy.invalid:3128" in printed and "NO_PROXY = a.invalid" in printed
 
 
+@pytest.mark.slow
 def test_an_export_reaches_the_hub_and_the_lineage_collector(exports):
     folder = exports["text", "jsonl"]
     with Hub() as hub, LoopbackService() as lineage, ForwardProxy(hub.api.url, lineage.url) as proxy:
@@ -165,6 +173,7 @@ def mood_project(site) -> dict:
     return site.create_project("Moods", kind="classification", labels=["happy", "sad"], policy="1/1")
 
 
+@pytest.mark.slow
 def test_a_server_reaches_its_model_webhook_collector_and_identity_provider(model, tmp_path):
     with LoopbackService() as service, ForwardProxy(model.url, service.url) as proxy:
         options = [

@@ -84,6 +84,7 @@ def seconds_to_keepalive(port: int, at: int = 2) -> float | None:
     return max(timers, default=None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "shortest", "longest"), [
     ("connect_timeout=2", 1, 10), ("connect_timeout=2&keepalives_idle=900", 800, 900)])
 def test_a_silent_host_is_given_up(tmp_path, options, shortest, longest):
@@ -105,6 +106,7 @@ def test_a_silent_host_is_given_up(tmp_path, options, shortest, longest):
     wait_for(follows_the_url, "the timers of the URL")
 
 
+@pytest.mark.slow
 def test_the_database_gives_up_a_silent_server(tmp_path):
     """Else the locks of a machine that lost its power would hold up all others."""
     [port] = free_ports(1)

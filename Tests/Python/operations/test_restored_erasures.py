@@ -115,6 +115,7 @@ def test_what_went_since_the_backup_goes_again(service, tmp_path):
     check(again, secrets)
 
 
+@pytest.mark.slow
 def test_names_are_neither_in_the_list_nor_left_in_the_service(service):
     data, backup, _ = service
     assert traces(backup) and traces(data) == []
@@ -174,6 +175,7 @@ def ask(backup: Path, restored: Path, answer: str) -> int:
     return code
 
 
+@pytest.mark.slow
 def test_an_erasure_that_was_told_is_in_the_list(tmp_path):
     data, backup = tmp_path / "data", tmp_path / "backup"
     server = Server(data)
@@ -205,6 +207,7 @@ def test_an_erasure_that_was_told_is_in_the_list(tmp_path):
         assert visitor.log_in("lead").call("GET", f"{root}/sources")["sources"] == []
 
 
+@pytest.mark.slow
 def test_files_in_a_storage_have_their_list_there(storage, tmp_path):
     """The backup is of the database alone, which names a recording that is gone."""
     data, backup, restored = tmp_path / "data", tmp_path / "backup", tmp_path / "restored"
@@ -223,6 +226,7 @@ def test_files_in_a_storage_have_their_list_there(storage, tmp_path):
         assert database.execute("SELECT filename FROM source").fetchall() == [("Ben",)]
 
 
+@pytest.mark.slow
 def test_a_server_finds_a_restored_postgres(tmp_path, postgres):
     data, dump = tmp_path / "data", tmp_path / "dump.sql"
     options = ["--database", postgres]

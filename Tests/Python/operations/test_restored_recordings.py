@@ -67,6 +67,7 @@ def test_a_backup_with_the_same_cut_keeps_the_chunk_that_she_talks_over(server, 
     assert_stored_audio(server, len(left))
 
 
+@pytest.mark.slow
 def test_a_backup_from_before_any_cut_loses_the_file(server, root):
     server.sql("UPDATE source SET state = 'queued'")
     backup = server.back_up("backup")
@@ -78,6 +79,7 @@ def test_a_backup_from_before_any_cut_loses_the_file(server, root):
     assert_stored_audio(server, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_cut_again", [True, False])
 def test_an_entry_without_times_erases_the_file_only_if_its_chunks_are_unknown(server, root, is_cut_again):
     if not is_cut_again:
@@ -93,6 +95,7 @@ def test_an_entry_without_times_erases_the_file_only_if_its_chunks_are_unknown(s
     assert chunks(server) == ([] if is_cut_again else left)
 
 
+@pytest.mark.slow
 def test_an_earlier_cut_that_names_her_elsewhere_goes_whole(server, root):
     swapped = rttm().replace("Ada", "?").replace("Bo", "Ada").replace("?", "Bo").replace(" 12.000 ", " 11.500 ")
     server.call("POST", f"{root}/imports", swapped.encode(), filename="call.rttm", cut="segments")
@@ -103,6 +106,7 @@ def test_an_earlier_cut_that_names_her_elsewhere_goes_whole(server, root):
     assert server.sql("SELECT speaker FROM chunk") == []
 
 
+@pytest.mark.slow
 def test_a_replaced_chunk_goes_if_a_moved_cut_gave_her_part_of_it(server, root):
     adjacent = "".join(f"SPEAKER call 1 {start} 5 <NA> <NA> {name} <NA> <NA>\n"
                        for start, name in [(0, "Bo"), (5, "Ada"), (10, "Bo")])

@@ -171,6 +171,7 @@ def unfinished(service, root: str) -> list[dict]:
     return [job for job in jobs if job["state"] != "done"]
 
 
+@pytest.mark.slow
 def test_the_gate_and_the_report_compare_stored_recordings(service, worker, tmp_path):
     project = Project(service.lead, service.data, "transcription").add_speech(leaks=True).freeze()
     assert [failure["check"] for failure in project.export()["gate"]["failures"]] == ["leakage.audio"]
@@ -193,6 +194,7 @@ def test_the_gate_and_the_report_compare_stored_recordings(service, worker, tmp_
         service.quorum("erase", "--source", str(source["id"]), "--project", project.frozen.name, "--yes")
 
 
+@pytest.mark.slow
 def test_a_storage_that_was_away_is_found_again(service, worker):
     """What cannot be taken is refused with a reason, and taken when the storage is back; a job waits for it."""
     root = service.project("Away")

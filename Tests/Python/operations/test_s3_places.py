@@ -42,6 +42,7 @@ def test_machines_that_share_no_folder(storage, postgres, tmp_path):
             assert worker.wait(timeout=PATIENCE_SECONDS) == 0
 
 
+@pytest.mark.slow
 def test_a_recording_goes_on_where_the_storage_broke_off(storage, tmp_path):
     """As it does to who reads too slowly: each answer ends after a thousand bytes."""
     asked = []
@@ -69,6 +70,7 @@ def test_a_recording_goes_on_where_the_storage_broke_off(storage, tmp_path):
         assert asked[-3:] == ["bytes=10-2500", "bytes=1010-2500", "bytes=2010-2500"]
 
 
+@pytest.mark.slow
 def test_listeners_that_pause_hold_up_nobody(storage, tmp_path):
     """Each keeps a connection to the storage, and takes nothing of it."""
     with Server(tmp_path / "data", ["--media", "s3://quorum/pause"], storage.environment) as visitor, \
@@ -91,6 +93,7 @@ def test_listeners_that_pause_hold_up_nobody(storage, tmp_path):
         assert answer(service.lead, "GET", f"/api/v1/tasks/{tasks[-1]['id']}/audio")[0] == 200
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("texts", "status"), [
     ([b"<Error><Code>InternalError</Code></Error>"], 201), ([b"", b" ", b"<html>", b"<CompleteMulti"], 503)])
 def test_a_large_file_is_there_when_the_storage_says_so(storage, tmp_path, texts, status):
@@ -110,6 +113,7 @@ def test_a_large_file_is_there_when_the_storage_says_so(storage, tmp_path, texts
         assert (left, len(service.sources(root))) == ([], int(status == 201))
 
 
+@pytest.mark.slow
 def test_a_wrong_key_is_named_and_the_server_stays(storage, tmp_path):
     data = tmp_path / "data"
     wrong = storage.environment | {"AWS_SECRET_ACCESS_KEY": "not the secret"}
@@ -127,6 +131,7 @@ def test_a_wrong_key_is_named_and_the_server_stays(storage, tmp_path):
     assert "not the secret" not in (tmp_path / "data.log").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("change", "complaint"), [
     ({"media": "s3://no-such-bucket"}, 'has no bucket "no-such-bucket"'),
     ({"AWS_ENDPOINT_URL": "http://127.0.0.1:1"}, "cannot be reached"),
@@ -137,6 +142,7 @@ def test_what_is_wrong_with_a_place_is_said(storage, tmp_path, change, complaint
         assert complaint in (tmp_path / "data.log").read_text()
 
 
+@pytest.mark.slow
 def test_the_configuration_shows_no_secret(storage, tmp_path):
     command = [quorum_binary(), "serve", "--print-config", "--media", MEDIA]
     done = subprocess.run(
@@ -150,6 +156,7 @@ def test_the_configuration_shows_no_secret(storage, tmp_path):
     assert refused.returncode == 2 and "AWS_ACCESS_KEY_ID" in refused.stderr
 
 
+@pytest.mark.slow
 def test_files_move_to_a_storage_and_are_backed_up_with_it(storage, tmp_path):
     """From the data folder; the database knows from then on where they are, and nothing serves it without."""
     data = tmp_path / "data"

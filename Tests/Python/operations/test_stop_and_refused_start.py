@@ -61,6 +61,7 @@ def test_database_file_is_complete_whichever_process_closes_last(tmp_path, last)
         assert copy.execute("SELECT COUNT(*) FROM task").fetchone() == (20,)
 
 
+@pytest.mark.slow
 def test_forgotten_database_option_creates_no_database(tmp_path):
     with deployment(tmp_path, "postgres") as service:
         service.upload(service.project("Notes"), b"One note.", "notes.txt")
@@ -71,6 +72,7 @@ def test_forgotten_database_option_creates_no_database(tmp_path):
     assert quorum("backup", "--data", service.data, "--out", tmp_path / "backup").returncode == 2
 
 
+@pytest.mark.slow
 def test_wrong_database_option_names_the_folders_own_database(tmp_path, postgres):
     with deployment(tmp_path, "sqlite") as service:
         service.project("Notes")
@@ -81,6 +83,7 @@ def test_wrong_database_option_names_the_folders_own_database(tmp_path, postgres
     assert subprocess.check_output([*psql, "SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"]) == b"0\n"
 
 
+@pytest.mark.slow
 def test_empty_database_of_an_earlier_refusal_is_neither_served_nor_backed_up(tmp_path):
     with deployment(tmp_path, "sqlite") as service:
         pass
@@ -91,6 +94,7 @@ def test_empty_database_of_an_earlier_refusal_is_neither_served_nor_backed_up(tm
     assert backup.returncode == 2 and "is empty" in backup.stderr and not (tmp_path / "backup").exists()
 
 
+@pytest.mark.slow
 def test_refused_first_start_creates_no_folder(tmp_path):
     data = tmp_path / "data"
     with socket.create_server(("127.0.0.1", 0)) as other:
@@ -98,6 +102,7 @@ def test_refused_first_start_creates_no_folder(tmp_path):
     assert "database" in refused_start(data, "--database", f"postgresql:///quorum?host={tmp_path}")
 
 
+@pytest.mark.slow
 def test_damaged_revocation_log_is_refused_before_a_database_is_created(tmp_path):
     (tmp_path / "data/revocations").mkdir(parents=True)
     for name in ("README.txt", "00000000000001-a"):

@@ -70,6 +70,7 @@ def test_every_file_that_a_backup_copies_has_all_rules():
     subprocess.run([sys.executable, REPOSITORY / "scripts/generate_files.py", quorum_binary(), "--check"], check=True)
 
 
+@pytest.mark.slow
 def test_uploads_for_captions_obey_the_projects_rules(service):
     root = service.project("Talks", kind="transcription", labels=[])
     service.call("PUT", f"{root}/storage/rules", {"types": ["mp4"], "needs_consent": True})
@@ -87,6 +88,7 @@ def test_uploads_for_captions_obey_the_projects_rules(service):
     caption(service, root, "b.mp4", b"b" * 600, consent="signed")
 
 
+@pytest.mark.slow
 def test_an_erasure_counts_the_captions_that_may_be_of_its_subject_and_keeps_the_others(service):
     root, elsewhere = (service.project(name, kind="transcription", labels=[]) for name in ("Talks", "Other"))
     sound, other_sound = recording(["agent-pass"], 1), recording(["dir-nomatch"], 1)
@@ -125,6 +127,7 @@ def test_an_erasure_counts_the_captions_that_may_be_of_its_subject_and_keeps_the
     assert not verify(service)["missing"]
 
 
+@pytest.mark.slow
 def test_deleted_captions_and_models_stay_deleted_after_a_restore(service):
     root = service.project("Talks")
     model, kept = plant_older_model(service, root), plant_older_model(service, root)
@@ -143,6 +146,7 @@ def test_deleted_captions_and_models_stay_deleted_after_a_restore(service):
     assert not verify(service)["missing"]
 
 
+@pytest.mark.slow
 def test_an_erasures_preview_counts_the_models_that_go(service):
     root = service.project("Talks")
     plant_older_model(service, root)
@@ -157,6 +161,7 @@ def test_an_erasures_preview_counts_the_models_that_go(service):
     assert [training["removed"] for training in trainings] == ["erased", None]
 
 
+@pytest.mark.slow
 def test_an_older_model_is_checked_by_its_size_until_its_hashes_are_recorded(service):
     root = service.project("Talks")
     job = plant_older_model(service, root)
@@ -177,6 +182,7 @@ def test_an_older_model_is_checked_by_its_size_until_its_hashes_are_recorded(ser
     assert verify(service)["missing"] == [key]
 
 
+@pytest.mark.slow
 def test_a_lost_upload_is_reported_and_fails_its_captions(service):
     root = service.project("Talks")
     caption(service, root, "talk.mp4")
@@ -188,6 +194,7 @@ def test_a_lost_upload_is_reported_and_fails_its_captions(service):
     assert "upload it again" in file["job"]["failure"] and not verify(service)["missing"]
 
 
+@pytest.mark.slow
 def test_an_erased_users_reasons_go_and_their_decision_stays(service):
     root = service.project("Notes", {"ada": "manager"})
     rows = [{"id": n, "text": f"The same words, number {n % 10}, stand here twice.", "group": f"g{n}",
@@ -213,6 +220,7 @@ def test_an_erased_users_reasons_go_and_their_decision_stays(service):
     assert reasons == ["(erased)", "The lead's own reason"]
 
 
+@pytest.mark.slow
 def test_the_upgrade_removes_the_reasons_of_users_who_were_erased_before(tmp_path, database):
     accept = """INSERT INTO accepted_problem (version, problem, summary, entries, reason, created_by, created_at)
                 SELECT MIN(v.id), 'p', 's', '{0}', '{0}', a.id, 0

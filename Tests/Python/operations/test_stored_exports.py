@@ -78,6 +78,7 @@ def test_a_deleted_export_keeps_its_version_and_record_and_comes_back_the_same(s
     assert len(service.call("GET", f"{version}/exports")["exports"]) == 2
 
 
+@pytest.mark.slow
 def test_retention_deletes_only_old_exports_and_is_off_by_default(service):
     root, other = service.project("Nightly"), service.project("Other")
     for project in (other, root, root):
@@ -97,6 +98,7 @@ def manifests(service: Deployment) -> set[str]:
     return {name for name in service.files() if name.endswith("/manifest.json")}
 
 
+@pytest.mark.slow
 def test_an_export_that_is_being_written_is_not_deleted(service):
     root = service.project("Notes")
     version = service.labeled_version(root)
@@ -108,6 +110,7 @@ def test_an_export_that_is_being_written_is_not_deleted(service):
         service.call("DELETE", f"{version}/exports/{name}")
 
 
+@pytest.mark.slow
 def test_the_figures_follow_exports_that_were_deleted_by_hand(service):
     root = service.project("Notes")
     service.export(service.labeled_version(root))

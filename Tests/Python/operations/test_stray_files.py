@@ -10,6 +10,8 @@ import threading
 import time
 from pathlib import Path
 
+import pytest
+
 from support.server import Client, Server, wait_for
 from support.storage import aged
 from support.stored_files import DAY, DIGEST, quorum, set_up, upload
@@ -92,6 +94,7 @@ def test_no_other_service_nor_a_copy_touches_files(storage, tmp_path):
     assert len(storage.keys("owned/")) == 2
 
 
+@pytest.mark.slow
 def test_files_on_their_way_stay(storage, tmp_path):
     """Uploads go on while everything that nothing names is removed, whatever its age."""
     media = ["--media", "s3://quorum/busy"]

@@ -164,6 +164,7 @@ def test_jobs_and_webhooks_are_traced(tmp_path):
         assert "geheim" not in "".join(collector.texts) and "/hook" not in "".join(collector.texts)
 
 
+@pytest.mark.slow
 def test_a_storage_is_asked_within_the_trace(tmp_path):
     data = tmp_path / "data"
     with Collector() as collector, Storage(tmp_path / "storage") as storage:
@@ -177,6 +178,7 @@ def test_a_storage_is_asked_within_the_trace(tmp_path):
             assert attributes(puts[0])["server.port"] == storage.ports["s3"]
 
 
+@pytest.mark.slow
 def test_what_other_systems_note_of_a_trace_goes_along(tmp_path):
     asked = set()
 
@@ -197,6 +199,7 @@ def test_what_other_systems_note_of_a_trace_goes_along(tmp_path):
     assert {state for asked_in, state in asked if asked_in != trace} == {None}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("sampler", "flags", "is_sent"), [
     ({}, "00", False), ({"OTEL_TRACES_SAMPLER": "always_on"}, "00", True),
     ({"OTEL_TRACES_SAMPLER": "traceidratio", "OTEL_TRACES_SAMPLER_ARG": "0"}, "01", False),

@@ -16,6 +16,7 @@ def open_model_page(new_page, desk: Desk, **options):
     return page
 
 
+@pytest.mark.slow
 def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and_undone(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(800), model=None)
     page = open_model_page(new_page, desk, viewport=WIDE)
@@ -58,6 +59,7 @@ def test_the_built_in_model_learns_and_its_offer_is_accepted_without_a_label_and
     expect(page.locator("h1")).to_contain_text("The model can label")
 
 
+@pytest.mark.slow
 def test_the_stated_number_of_labels_starts_the_training_which_the_page_shows(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(200), model=None)
     desk.call("PUT", "classifier", {"features": "words"})
@@ -83,6 +85,7 @@ def test_the_stated_number_of_labels_starts_the_training_which_the_page_shows(sq
     assert desk.trained()["model"] is not None
 
 
+@pytest.mark.slow
 def test_imported_suggestions_do_not_displace_the_built_in_model(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(200), model=None)
     rows = [{"task": task, "label": ticket.guess} for task, ticket in desk.tickets.items()]
@@ -133,6 +136,7 @@ def test_an_empty_project_is_told_to_add_tasks(site, new_page):
     assert faults_of(page) == []
 
 
+@pytest.mark.slow
 def test_the_pages_list_the_tasks_that_cost_the_bound_and_the_test_split(sqlite_team, new_page):
     desk = Desk(sqlite_team, tickets(300, lambda *_: 0))
     desk.call("PUT", "sample", {})

@@ -62,6 +62,7 @@ def test_equal_answers_are_one_names_are_hidden_and_the_decision_is_in_view(site
     expect(page.get_by_role("dialog").get_by_role("button", name="Send back")).to_have_count(7)
 
 
+@pytest.mark.slow
 def test_an_expert_settles_contested_tasks_by_keyboard(site, speech_project, new_page):
     ids = [task["id"] for task in speech_project.tasks()]
     page = open_page(site, new_page, f"/projects/{speech_project.id}/review?show=contested")
@@ -127,6 +128,7 @@ def test_a_decision_made_before_the_next_tasks_arrive_does_not_hold_them_up(site
     expect(page.get_by_text("Task 2 is settled.")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_the_next_task_does_not_wait_and_a_decision_that_fails_comes_back(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab", "third text": "ab"})
@@ -210,6 +212,7 @@ def test_an_undone_transcript_opens_at_its_last_word_or_at_the_whole_answers(sit
     expect(decision).to_have_value(ANSWERS[2])
 
 
+@pytest.mark.slow
 def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "aa", "second text": "aa"})
@@ -242,6 +245,7 @@ def test_the_lead_sets_a_share_and_a_reviewer_finds_the_error_rate(site, new_pag
     expect(page.get_by_text("between 9.5% and 90.5%")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_label_is_corrected_and_undone_on_the_tasks_page(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "aa"})
@@ -303,6 +307,7 @@ def test_the_answers_are_in_view_above_a_long_list_of_labels(site, new_page):
     assert faults_of(page) == []
 
 
+@pytest.mark.slow
 def test_on_a_phone_the_note_and_the_rarer_actions_are_in_the_menu(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab"})
@@ -319,6 +324,7 @@ def test_on_a_phone_the_note_and_the_rarer_actions_are_in_the_menu(site, new_pag
     assert [decision["note"] for decision in project.call("GET", "/adjudications")["adjudications"]] == ["Unsure"]
 
 
+@pytest.mark.slow
 def test_what_was_entered_survives_later_and_a_reload_and_a_faster_reviewer_wins(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first text": "ab", "second text": "ab"})
@@ -340,6 +346,7 @@ def test_what_was_entered_survives_later_and_a_reload_and_a_faster_reviewer_wins
     assert project.label(first) == ("a", "adjudicated")
 
 
+@pytest.mark.slow
 def test_an_answer_is_sent_back_from_the_menu(site, new_page):
     team = FormTeam(site, [choice("safe")], policy="2/2")
     team.vote({"safe": "yes"}, {"safe": "no"})
@@ -352,6 +359,7 @@ def test_an_answer_is_sent_back_from_the_menu(site, new_page):
     assert team.take("bob")[0]["returned"]["remark"] == "Read it again."
 
 
+@pytest.mark.slow
 def test_the_filters_of_review_reach_beyond_its_first_hundred_tasks(site, new_page):
     rows = [{"id": n, "text": f"Text {n}"} for n in range(102)]
     team = FormTeam(site, [choice("safe"), choice("kind", title="Kind?")], rows, [{"name": "text"}], "2/2")

@@ -43,6 +43,7 @@ def spoken(site):
     return project
 
 
+@pytest.mark.slow
 def test_first_admin_is_made_through_the_link(tmp_path, new_page):
     with Server(tmp_path / "data") as visitor:
         page = new_page(visitor.base)
@@ -58,6 +59,7 @@ def test_first_admin_is_made_through_the_link(tmp_path, new_page):
         expect(page.get_by_text("first (admin)")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_wrong_password_is_explained(site, new_page):
     page = new_page(site.base)
     page.expected.append("401")

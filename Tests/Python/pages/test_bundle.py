@@ -29,6 +29,7 @@ def text_at(site, path: str) -> str:
         return reply.read().decode()
 
 
+@pytest.mark.slow
 def test_every_page_has_one_script_and_no_file_imports_another(site):
     for page in PAGES:
         html = text_at(site, f"/static/{page.relative_to(STATIC)}")
@@ -45,6 +46,7 @@ def test_only_one_module_uses_its_own_url():
     assert users == ["static-url.js"], "a bundle has another URL than its modules; use staticURL()"
 
 
+@pytest.mark.slow
 def test_bundled_style_sheets_have_the_rules_of_their_sources(site, unbundled_site, new_page):
     paths = sorted({path for page in PAGES for path in re.findall(r'"(/static/css/[^"]+)"', page.read_text())})
     rules = []

@@ -3,6 +3,7 @@
 import re
 import subprocess
 
+import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in
@@ -79,6 +80,7 @@ def test_captions_are_corrected_as_tasks_and_the_download_has_the_corrections(tm
         page.close()
 
 
+@pytest.mark.slow
 def test_each_row_opens_its_own_task_and_says_which_corrections_it_has(tmp_path, new_page):
     sounds = {"A.wav": recording(["conf-getpin"], 3), "B.wav": recording(["agent-pass"], 4)}
     with deployment(tmp_path, "sqlite", **speech_stand_in.install(tmp_path / "python")) as service:

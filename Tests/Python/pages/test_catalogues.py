@@ -69,6 +69,7 @@ def test_every_key_that_a_page_names_exists(page_source):
     assert sorted(set(named) - set(catalogue("en"))) == []
 
 
+@pytest.mark.slow
 def test_every_message_is_used(page_source):
     # A template literal such as `state.${state}` uses every key with its prefix.
     prefixes = tuple(re.findall(r"`([a-z-]+\.[\w.-]*)\$\{", page_source))
@@ -92,6 +93,7 @@ def test_no_english_wording_of_a_server_message_is_obsolete(swift_messages):
     assert set(server_catalogue("en")) <= set(swift_messages), "run scripts/swift_messages.py"
 
 
+@pytest.mark.slow
 @before_a_release
 @pytest.mark.parametrize("language", TRANSLATED)
 def test_every_message_of_the_server_is_translated_and_none_is_obsolete(language, swift_messages):
@@ -114,6 +116,7 @@ def test_the_translated_labels_of_a_template_stay_distinct(language):
             assert len({translated.get(label, label) for label in labels}) == len(labels), labels
 
 
+@pytest.mark.slow
 @before_a_release
 @pytest.mark.parametrize("language", TRANSLATED)
 def test_the_wording_of_every_template_is_translated_and_none_is_obsolete(language):

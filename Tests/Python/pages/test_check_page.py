@@ -43,6 +43,7 @@ def accept(page, problem, reason: str) -> None:
     expect(page.get_by_role("listitem").filter(has_text="lead accepted").filter(has_text=reason)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/")
@@ -80,6 +81,7 @@ def test_splits_are_checked_cleaned_and_corrected(site, new_page):
     expect(page.get_by_role("listitem").filter(has_text="reviews_test.csv")).to_contain_text("Do not train")
 
 
+@pytest.mark.slow
 def test_each_problem_is_fixed_or_accepted_in_place(site, new_page):
     personal = [[str(50 + row), f"<i>{sentence(50 + row)} kim{row}@posteo.de", "no", ""] for row in range(4)]
     more = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(60, 80)]
@@ -123,6 +125,7 @@ def test_each_problem_is_fixed_or_accepted_in_place(site, new_page):
     assert b"posteo" in cleaned(page)["train.csv"]
 
 
+@pytest.mark.slow
 def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
@@ -138,6 +141,7 @@ def test_the_headline_tells_what_is_fixed_from_what_is_accepted(site, new_page):
     expect(headline).to_contain_text("Every defect is accepted.")
 
 
+@pytest.mark.slow
 def test_a_download_with_too_few_rows_is_not_called_fit(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
@@ -146,6 +150,7 @@ def test_a_download_with_too_few_rows_is_not_called_fit(site, new_page):
     expect(headline).to_contain_text("This is too small to tell how good it is. The download fixes 1")
 
 
+@pytest.mark.slow
 def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site, new_page):
     rows = [[str(row), sentence(row), ["no", "yes"][row % 2], ""] for row in range(30)]
     faulty = [["0", sentence(0), "No", ""], *rows[1:], ["30", "", "yes", ""]]
@@ -159,6 +164,7 @@ def test_cleaning_mends_spellings_and_empty_texts_unless_that_is_turned_off(site
     expect(page.locator("#download")).to_contain_text("No row is removed or changed.")
 
 
+@pytest.mark.slow
 def test_one_table_comes_back_as_one_table_unless_it_is_divided(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
@@ -169,6 +175,7 @@ def test_one_table_comes_back_as_one_table_unless_it_is_divided(site, new_page):
     assert set(cleaned(page, "questions-cleaned.zip")) == {"train.csv", "validation.csv", "test.csv", "changes.csv"}
 
 
+@pytest.mark.slow
 def test_a_split_loses_most_of_its_rows_only_on_request(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
@@ -179,6 +186,7 @@ def test_a_split_loses_most_of_its_rows_only_on_request(site, new_page):
     assert cleaned(page)["test.csv"] == table(range(100, 105))
 
 
+@pytest.mark.slow
 def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     settings = b"""
         columns: {id: {max: 110}}
@@ -200,6 +208,7 @@ def test_a_settings_file_adds_rules_and_accepts_findings(site, new_page):
     assert cleaned(page)["test.csv"] == as_csv(TEST[:-1])
 
 
+@pytest.mark.slow
 def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     right = tickets(200)
     page = new_page(site.base)
@@ -214,6 +223,7 @@ def test_wrong_labels_go_to_people_without_probabilities(site, new_page):
     expect(page.get_by_text(right.text[0])).to_be_visible()
 
 
+@pytest.mark.slow
 def test_conflicting_and_wrong_labels_share_one_button_and_one_count(site, new_page):
     rows = mislabeled(tickets(200))
     rows.loc[200] = [rows.text[1], rows.label[2]]
@@ -229,6 +239,7 @@ def test_conflicting_and_wrong_labels_share_one_button_and_one_count(site, new_p
         f"{count} rows. Equal rows share a task, so that makes {count - 1}")
 
 
+@pytest.mark.slow
 def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site, new_page):
     rows = tickets(400)
     rows.loc[0, "label"] = next(label for label in rows.label if label != rows.label[0])
@@ -244,6 +255,7 @@ def test_wrong_labels_go_to_people_although_they_are_too_few_for_a_warning(site,
     expect(page.locator("#answer")).to_contain_text(rows.text[0])
 
 
+@pytest.mark.slow
 def test_a_check_that_passes_says_what_it_found(site, new_page):
     rows = [[str(row), sentence(-1 - row % 299), ["no", "yes"][row % 299 % 2], ""] for row in range(300)]
     page = new_page(site.base)
@@ -298,6 +310,7 @@ def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, ne
     assert len(stripped) >= 2
 
 
+@pytest.mark.slow
 def test_a_report_that_was_stored_without_tiers_shows_its_english_statements(site, new_page):
     added = {"tier", "lines", "remarks", "remedy", "observation"}
 
@@ -329,6 +342,7 @@ def test_a_column_that_gives_the_label_away_is_named_in_german(site, new_page):
         expect(page.locator("article [lang=en]")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_an_observation_has_one_line_and_does_not_make_the_verdict(site, new_page):
     rows = tickets(260)
     rows["wait"] = [row % 17 + 9 * (row >= 160) for row in range(260)]
@@ -350,6 +364,7 @@ def test_an_observation_has_one_line_and_does_not_make_the_verdict(site, new_pag
     expect(line).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by_one(site, new_page, tmp_path):
     write_files(tmp_path, SHOPS)
     page = new_page(site.base)
@@ -379,6 +394,7 @@ def test_a_folder_shows_its_subsets_which_are_cleaned_together_and_opened_one_by
     expect(page.get_by_role("listitem").filter(has_text="shops")).to_contain_text("Do not use 1 of 3")
 
 
+@pytest.mark.slow
 def test_a_doubtful_reading_comes_first_and_is_corrected_in_its_description(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/check")
@@ -402,6 +418,7 @@ def test_a_doubtful_reading_comes_first_and_is_corrected_in_its_description(site
     assert download(page, "quorum.yaml") == b"version: 2\ntrain: train0.csv\ntest: test1.csv\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("header, answer, column, use, line", [
     ("setup,prompt,response", "Add “setup” to the input", "setup", "input", "input: [setup, prompt]"),
     ("text,outcome_label,tone_label", "Use “tone_label” as the label", "tone_label", "label", "label: tone_label"),

@@ -51,6 +51,7 @@ def put_caret(page, before: str) -> None:
         "(field, text) => field.setSelectionRange(field.value.indexOf(text), field.value.indexOf(text))", before)
 
 
+@pytest.mark.slow
 def test_drafts_reach_a_desk_that_was_opened_before_them_unless_the_answer_is_begun(site, new_page):
     project = site.create_project(next(names), policy="1/1", chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
     with ModelServer(transcribe_as(DRAFT)) as server:
@@ -91,6 +92,7 @@ def test_task_without_a_suggestion_says_why(site, new_page):
     expect(page.get_by_text("The model found nothing to suggest here.")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_underlines_follow_edits_and_the_key_visits_them(site, new_page):
     page = open_desk(site, new_page, DRAFT)
     field = page.locator("#transcript")

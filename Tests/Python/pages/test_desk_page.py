@@ -43,6 +43,7 @@ def spoken_team(site, name: str, tasks: int) -> Team:
     return team
 
 
+@pytest.mark.slow
 def test_fifty_items_by_keyboard_alone(site, new_page):
     team = Team(site, ["ada"], tasks=50)
     page = open_desk(new_page, team, "ada")
@@ -83,6 +84,7 @@ def test_many_transcripts_lose_no_letter_on_a_slow_connection(site, new_page):
     assert team.votes()[:count] == [[text] for text in typed]
 
 
+@pytest.mark.slow
 def test_ten_answers_offline_and_back(site, new_page):
     team = spoken_team(site, "ada", 12)
     page = new_page(site.base)
@@ -128,6 +130,7 @@ def test_several_requests_that_find_the_session_expired_lead_to_the_login_page(s
     expect(page.get_by_role("button", name="Log in")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_of_two_people_on_one_task_the_late_one_is_told(site, new_page):
     team = Team(site, ["ada", "ben"], tasks=1)
     late = open_desk(new_page, team, "ada")
@@ -160,6 +163,7 @@ def test_a_refused_answer_can_be_sent_again(site, new_page):
     assert team.votes()[0] == ["cat"]
 
 
+@pytest.mark.slow
 def test_an_answer_is_undone_or_opened_for_correction_and_the_draft_stays(site, new_page):
     team = spoken_team(site, "ada", 4)
     page = open_desk(new_page, team, "ada")

@@ -55,6 +55,7 @@ def test_a_long_text_scrolls_while_its_choices_stay_in_view(site, new_page, kind
     expect(page.locator(".label-choice, .segment").first).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.slow
 def test_a_lead_words_the_question_and_labels_and_everybody_who_answers_reads_them(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"settled text": "aa", "contested text": "ab", "open text": "a"})
@@ -133,6 +134,7 @@ def test_a_picked_label_marks_many_spans_also_in_the_next_task(site, new_page):
     assert marked == [[("Ada", "person"), ("Grace", "person"), ("Rome", "place")], [("Alan", "person")]]
 
 
+@pytest.mark.slow
 def test_the_desk_says_how_many_tasks_are_left(site, new_page):
     project = text_project(site, "Countdown", [f"Text {number}" for number in range(200)], **MOODS)
     page = new_page(site.base)
@@ -162,6 +164,7 @@ def test_a_lead_is_told_the_open_tasks_where_their_own_are_too_many_to_count(sit
         expect(open_desk(page, project, name).locator("#tasks-left")).to_have_text(text)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("viewport", [LAPTOP, NARROW], ids=["laptop", "phone"])
 def test_a_toast_covers_neither_the_top_bar_nor_the_controls(site, new_page, viewport):
     project = text_project(site, f"Toast {viewport['width']}", [REVIEW, SENTENCE], **MOODS)

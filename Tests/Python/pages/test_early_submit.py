@@ -29,6 +29,7 @@ def without_scripts(page):
     return addresses
 
 
+@pytest.mark.slow
 def test_an_early_login_can_be_repeated_once_the_scripts_arrive(site, new_page):
     page = new_page(site.base)
     held = hold_requests(page, "**/login.js")
@@ -43,6 +44,7 @@ def test_an_early_login_can_be_repeated_once_the_scripts_arrive(site, new_page):
     page.wait_for_url(site.base + "/")
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "path", ["/login", "/setup", "/invitation", "/password-reset", "/account", "/projects/1/people", "/webhooks/1"])
 def test_no_form_with_a_secret_is_sent(site, new_page, path):

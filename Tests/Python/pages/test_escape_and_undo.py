@@ -24,6 +24,7 @@ def speech(site):
     return project
 
 
+@pytest.mark.slow
 def test_escape_asks_before_it_skips_a_begun_answer_and_only_closes_a_menu(site, new_page, speech):
     page = open_desk(new_page(site.base), speech, "ann")
     task = page.locator("#answer-form").get_attribute("data-task")
@@ -43,6 +44,7 @@ def test_escape_asks_before_it_skips_a_begun_answer_and_only_closes_a_menu(site,
     expect(page.locator("#answer-form")).not_to_have_attribute("data-task", task)
 
 
+@pytest.mark.slow
 def test_ctrl_and_arrows_move_by_word_in_a_transcript(site, new_page, speech):
     page = open_desk(new_page(site.base), speech, "lead")
     page.keyboard.type("one three")
@@ -53,6 +55,7 @@ def test_ctrl_and_arrows_move_by_word_in_a_transcript(site, new_page, speech):
     expect(page.locator("#transcript")).to_have_value("one two three!")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address, button", [
     ("settings#labels", "Rename cat"), ("people", "Invite"),
     pytest.param("settings", "Copy", marks=pytest.mark.slow(release=True)),
@@ -75,6 +78,7 @@ def test_no_number_of_escapes_closes_a_dialog_with_something_typed(site, new_pag
     expect(dialog).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_the_undo_of_a_skip_still_works_after_the_next_answer(site, new_page):
     project = text_project(site, "Skips", TEXTS, **PETS)
     page = open_desk(new_page(site.base), project, "ann")
@@ -86,6 +90,7 @@ def test_the_undo_of_a_skip_still_works_after_the_next_answer(site, new_page):
     assert answers(site, project, 2) == ["dog", "cat"]
 
 
+@pytest.mark.slow
 def test_the_desk_offers_no_undo_for_a_flag_and_a_correction_for_a_frozen_answer(site, new_page):
     project = text_project(site, "Final", TEXTS, **PETS)
     page = open_desk(new_page(site.base), project, "ann")
@@ -118,6 +123,7 @@ def test_a_decision_that_was_corrected_since_has_no_undo(site, new_page):
     assert [entry.get_by_role("button", name="Undo").count() for entry in entries.all()] == [1, 0]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("links_to_open_task", [False, True])
 def test_the_page_of_contested_tasks_marks_only_what_it_shows_as_seen(site, new_page, links_to_open_task):
     name = f"expert-{links_to_open_task}"

@@ -165,6 +165,7 @@ def is_quick(scene: str, locale: str) -> bool:
     return scene == next(name for name in SCENES if page_of(name) == page_of(scene))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("scene, locale", [
     pytest.param(scene, locale, marks=[] if is_quick(scene, locale) else [pytest.mark.slow(release=True)])
     for scene in SCENES for locale in VIEWS
@@ -173,6 +174,7 @@ def test_page_has_no_faults(site, projects, new_page, scene, locale):
     check(open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects), scene, locale)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("locale", VIEWS if FOLDER else ["en-US"])
 @pytest.mark.parametrize("dialog", quick_or_whole(list(DIALOGS)[::4], DIALOGS))
 def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):

@@ -33,6 +33,7 @@ def version_names(project: Project) -> list[str]:
     return [version["name"] for version in project.call("GET", "versions")["versions"]]
 
 
+@pytest.mark.slow
 def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(60))
     project.call("POST", "versions", {"ratios": {"train": 1 / 3, "validation": 1 / 3, "test": 1 / 3}})
@@ -75,6 +76,7 @@ def test_a_new_copy_that_would_move_a_test_row_can_be_discarded(site, new_page):
     expect(page.locator("#split-moves")).to_contain_text("1 row would change its split")
 
 
+@pytest.mark.slow
 def test_a_verdict_and_kept_splits_are_promised_only_for_rows_that_were_counted(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(20)).freeze()
     page = open_page(site, new_page, project)
@@ -102,6 +104,7 @@ def test_a_verdict_and_kept_splits_are_promised_only_for_rows_that_were_counted(
     expect(moves).to_contain_text("Rows of v1 that are left out: 1.")
 
 
+@pytest.mark.slow
 def test_an_export_that_an_erasure_has_deleted_is_not_offered_again(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(10)).freeze()
     page = open_page(site, new_page, project)
@@ -120,6 +123,7 @@ def test_an_empty_project_says_why_there_is_nothing_to_export(site, new_page):
     expect(page.locator("h1")).to_contain_text("An export holds the tasks that have a label. Add tasks under Sources.")
 
 
+@pytest.mark.slow
 def test_wrong_shares_are_shown_even_if_folded_and_freeze_nothing(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(10))
     page = open_page(site, new_page, project)
@@ -134,6 +138,7 @@ def test_wrong_shares_are_shown_even_if_folded_and_freeze_nothing(site, new_page
     assert version_names(project) == []
 
 
+@pytest.mark.slow
 def test_a_stopped_export_goes_on_when_its_problem_is_accepted(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_page(site, new_page, project)
@@ -215,6 +220,7 @@ def test_a_reviewer_and_an_archived_project_offer_only_what_exists(site, new_pag
     expect(page.locator("#export-table .menu > *")).to_have_text(["Report", "Details and files"])
 
 
+@pytest.mark.slow
 def test_an_export_and_its_report_give_one_verdict_and_name_the_question_by_its_title(site, new_page):
     texts = [{"text": sentence(row)} for row in range(30)]
     team = FormTeam(site, [choice("spam", title="Is it spam?"), choice("rude")], texts)

@@ -26,6 +26,7 @@ def downloaded_rows(page) -> list[dict]:
         return [json.loads(line) for name in names for line in archive.read(name).splitlines()]
 
 
+@pytest.mark.slow
 def test_link_from_the_model_page_exports_the_passing_chats(site, graded, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{graded.path}/export?keep=verdict%3Dpass&judge=judge")
@@ -92,6 +93,7 @@ def test_verdict_is_about_the_kept_rows(site, new_page, rows, of_kept, of_versio
     expect(page.locator("#headline")).to_contain_text(of_version)
 
 
+@pytest.mark.slow
 def test_page_names_a_leak_that_only_the_kept_rows_have(site, new_page):
     """Most rows share a template, which is then ignored. Only two passing rows do, and are near duplicates."""
     template = " ".join(sentence(("template", part)) for part in range(3))
@@ -121,6 +123,7 @@ def test_page_names_a_leak_that_only_the_kept_rows_have(site, new_page):
     expect(page.locator("#unreported")).to_be_empty()
 
 
+@pytest.mark.slow
 def test_chats_are_exported_with_openais_tool_calls(site, graded, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{graded.path}/export")
@@ -133,6 +136,7 @@ def test_chats_are_exported_with_openais_tool_calls(site, graded, new_page):
     expect(page.get_by_label("Write tool calls as OpenAI does")).to_be_checked()
 
 
+@pytest.mark.slow
 def test_report_of_a_filtered_export_says_its_rows_and_keeps_the_judge(site, new_page):
     rows = telltale_replies(40) + [{"prompt": sentence(n), "response": "Fine.", "judge": "pass"} for n in range(6)]
     graded = Graded(site, rows, [{"name": "prompt"}, {"name": "response"}])

@@ -45,6 +45,7 @@ def downloaded(page, button: str):
     return download.value.path()
 
 
+@pytest.mark.slow
 def test_the_counts_of_tasks_and_labels_are_those_of_the_spreadsheet(team, page):
     log_in(page, "lead", f"{team.path}/export")
     expect(page.locator("h1")).to_have_text("70 of 80 rows are ready to export. 10 tasks have no label yet.")
@@ -93,6 +94,7 @@ def test_a_person_has_one_accuracy(team, page):
     expect(page.locator("#team")).not_to_contain_text("%")
 
 
+@pytest.mark.slow
 def test_the_sizes_of_the_splits_are_those_of_the_files_also_after_an_erasure(team, page):
     def sentence(sizes):
         parts = "{train} in train, {validation} in validation and {test} in test".format_map(sizes)
@@ -123,6 +125,7 @@ def test_the_sizes_of_the_splits_are_those_of_the_files_also_after_an_erasure(te
     expect(open_version(page, "v1")).to_contain_text(sentence(sizes))
 
 
+@pytest.mark.slow
 def test_a_task_has_one_number_and_a_winner_one_name(site, team, page):
     fields = [{"name": "prompt"}, {"name": "tuned", "title": "Reply A"}, {"name": "base", "title": "Reply B"}]
     better = {"name": "better", "kind": "pairwise", "options": ["tuned", "base"]}

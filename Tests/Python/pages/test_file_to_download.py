@@ -133,6 +133,7 @@ def test_the_kind_is_proposed_from_the_columns(start, rows, kind):
     expect(start.locator("#first-task")).to_contain_text(rows[1][0])
 
 
+@pytest.mark.slow
 def test_files_and_rows_that_are_left_out_are_named(start):
     paper = {"name": "paper.odt", "mimeType": "application/zip", "buffer": b"PK"}
     start.locator("input[type=file]").set_input_files(paper)
@@ -149,6 +150,7 @@ def test_files_and_rows_that_are_left_out_are_named(start):
     expect(start.get_by_role("dialog").get_by_role("spinbutton")).to_have_value("20")
 
 
+@pytest.mark.slow
 def test_somebody_alone_under_a_quorum_is_shown_the_way_out_and_can_bring_in_a_team(site, start):
     project = site.create_project("Too many", kind="classification", labels=["a", "b"], policy="4/7")
     start.goto(f"/projects/{project['id']}/sources")

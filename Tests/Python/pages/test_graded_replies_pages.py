@@ -53,6 +53,7 @@ def project(site):
     return ReplyProject(site).label_sample()
 
 
+@pytest.mark.slow
 def test_overview_counts_the_sample_and_then_leads_to_the_judge(site, new_page):
     project = ReplyProject(site)
     page = project.open(new_page, "")
@@ -66,6 +67,7 @@ def test_overview_counts_the_sample_and_then_leads_to_the_judge(site, new_page):
     expect(page.locator("#judge-summary")).not_to_contain_text("Improve the judge")
 
 
+@pytest.mark.slow
 def test_poor_judge_gets_a_warning_and_its_mistakes_show_the_reply(project, new_page):
     page = project.open(new_page, "/export?keep=verdict%3Dpass&judge=lenient")
     expect(page.locator("#headline")).to_contain_text(re.compile(r"About [234]\d% of the \d+ rows to export are bad"))
@@ -100,6 +102,7 @@ def test_small_train_split_offers_the_judge_or_other_shares(project, new_page):
     expect(warning).to_be_empty()
 
 
+@pytest.mark.slow
 def test_format_keeps_the_conditions_and_the_desk_names_the_export(project, new_page):
     page = project.open(new_page, "/export?keep=verdict%3Dpass&judge=right")
     for name in ("parquet", "chat"):

@@ -101,6 +101,7 @@ def test_the_list_shows_no_answer_and_counts_none_as_seen(site, new_page):
     assert unseen(project) == [False, True, True, True]
 
 
+@pytest.mark.slow
 def test_keys_step_through_the_list_and_the_address_follows(site, new_page):
     project = contested(site, 3)
     page = open_inbox(site, new_page, project, "?show=contested")
@@ -159,6 +160,7 @@ def test_a_long_list_is_paged_and_a_refresh_moves_nothing(site, new_page):
     expect(page.locator("#more")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_on_a_phone_the_list_takes_the_place_of_the_task(site, new_page):
     page = open_inbox(site, new_page, contested(site, 2), "?show=contested", NARROW)
     expect(page.locator("#answer")).to_contain_text("Text 0.")
@@ -171,6 +173,7 @@ def test_on_a_phone_the_list_takes_the_place_of_the_task(site, new_page):
     expect(page.locator("#inbox")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_a_flag_leads_to_the_label_of_its_task(site, new_page):
     project = Project.create(site.lead, labels=["zebra", "yak"])
     project.import_answers({"First": ["zebra", "zebra"]})
@@ -180,6 +183,7 @@ def test_a_flag_leads_to_the_label_of_its_task(site, new_page):
     expect(page.get_by_role("button", name="Correct the label")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_flag_is_answered_resolved_and_reopened(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"First": "a", "Second": "a"})
@@ -229,6 +233,7 @@ def test_a_private_task_is_released_only_by_its_own_button(site, new_page):
     assert standing() == "served"
 
 
+@pytest.mark.slow
 def test_a_doubled_enter_or_click_resolves_one_flag(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({f"Text {number}.": "a" for number in range(3)})
@@ -263,6 +268,7 @@ def test_a_doubled_key_discards_one_task(site, new_page):
     expect(page.locator("#inbox a")).to_have_count(2)
 
 
+@pytest.mark.slow
 def test_undoing_a_decision_that_fails_leaves_the_one_before_it(site, new_page):
     project = contested(site, 3)
     page = open_inbox(site, new_page, project, "?show=contested")
@@ -282,6 +288,7 @@ def test_undoing_a_decision_that_fails_leaves_the_one_before_it(site, new_page):
     assert project.tasks()[0]["consensus"]["label"] == "a"
 
 
+@pytest.mark.slow
 def test_a_spot_check_that_fails_late_says_so_and_leaves_the_open_item(site, new_page):
     project = contested(site, 1)
     project.import_answers({"Settled": "aa"})

@@ -23,6 +23,7 @@ def annotators(site):
         site.add_annotator(name)
 
 
+@pytest.mark.slow
 def test_one_digit_of_any_layout_answers_but_arrows_and_held_keys_do_not(site, new_page):
     project = text_project(site, "Mood", TEXTS, kind="classification", labels=["good", "bad", "mixed"])
     page = open_desk(new_page(site.base), project, "ann")
@@ -102,6 +103,7 @@ def drag_over(page, start: int, end: int) -> None:
     page.mouse.up()
 
 
+@pytest.mark.slow
 def test_spans_snap_to_words_can_be_undone_and_follow_the_script(site, new_page):
     texts = ["🙂 Ada Lovelace saw Rome", "Hafenmeister Jansen", "زارت ليلى القاهرة", "我住在北京"]
     project = text_project(site, "Names", texts + TEXTS, kind="span", labels=["person", "place"])
@@ -125,6 +127,7 @@ def test_spans_snap_to_words_can_be_undone_and_follow_the_script(site, new_page)
     assert marked[2:] == [[("ليلى القاهرة", "place")], [("北京", "place")]]
 
 
+@pytest.mark.slow
 def test_comparisons_swap_their_sides_and_store_the_original_one(site, new_page):
     rows = [{"text": f"Question {number}", "a": f"first {number}", "b": f"second {number}"} for number in range(12)]
     project = text_project(site, "Pairs", rows, kind="pairwise")
@@ -151,6 +154,7 @@ def radio(site):
     return project
 
 
+@pytest.mark.slow
 def test_tags_and_snippets_are_inserted_as_words_and_undone(site, new_page, radio):
     page = open_desk(new_page(site.base), radio, "bob")
     field = page.get_by_label("What do you hear?")
@@ -169,6 +173,7 @@ def test_tags_and_snippets_are_inserted_as_words_and_undone(site, new_page, radi
     expect(field).to_have_value("[S1] over [noise] say again ")
 
 
+@pytest.mark.slow
 def test_suggestions_never_take_a_letter_or_enter(site, new_page, radio):
     page = open_desk(new_page(site.base), radio, "ann")
     field, options = page.get_by_label("What do you hear?"), page.get_by_role("listbox").get_by_role("option")

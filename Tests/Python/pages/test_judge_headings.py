@@ -1,5 +1,6 @@
 """The headings of a judge's figures claim only clear differences."""
 
+import pytest
 from scipy.stats import binomtest
 
 from support.page_scripts import call_script
@@ -66,6 +67,7 @@ def test_judge_has_no_figure_of_its_own_from_few_verdicts():
     assert small[0] == "The judge alone passes 81% of 12 tasks."
 
 
+@pytest.mark.slow
 def test_leniency_is_claimed_exactly_where_mcnemar_test_rejects():
     counts = [(lenient, strict) for lenient in range(30) for strict in range(1, 30)] + [(5200, 5000), (5150, 5000)]
     shown = headings("tableHeading", [two_labels(*pair) for pair in counts])

@@ -60,6 +60,7 @@ def test_the_manual_lists_the_keys_of_the_table():
     assert {message for group in fixed.values() for _, message in group} <= set(messages)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question, keys", [
     (SCORE, "1"),
     pytest.param({"name": "topic", "kind": "classification", "labels": [f"l{n}" for n in range(24)]}, "1 1",
@@ -79,6 +80,7 @@ def test_only_a_slash_opens_the_comment_and_it_keeps_every_character(site, new_p
     assert given == [given[0]] * 3
 
 
+@pytest.mark.slow
 def test_enter_stops_at_required_questions_only(site, new_page):
     questions = [choice("safe"), COMMENT, choice("kind") | {"optional": True}, SCORE, COMMENT | {"name": "more"}]
     team = FormTeam(site, questions, TEXTS, policy="1/1")
@@ -99,6 +101,7 @@ def test_a_doubled_digit_or_escape_acts_on_one_task(site, new_page):
     expect_task(page, 2)
 
 
+@pytest.mark.slow
 def test_undo_takes_back_each_step_and_then_the_last_answer(site, new_page):
     names = {"name": "names", "kind": "span", "labels": ["name", "number"]}
     team = FormTeam(site, [names, SCORE, COMMENT], TEXTS, policy="1/1")
@@ -123,6 +126,7 @@ def test_undo_takes_back_each_step_and_then_the_last_answer(site, new_page):
     assert answers(team) == []
 
 
+@pytest.mark.slow
 def test_escape_leaves_the_field_then_the_panel_and_lastly_the_task(site, new_page):
     team = FormTeam(site, [SCORE, COMMENT], TEXTS, policy="1/1", guidelines="Be fair.")
     page = open_form(new_page(site.base), "ann", team.id)
@@ -136,6 +140,7 @@ def test_escape_leaves_the_field_then_the_panel_and_lastly_the_task(site, new_pa
     expect_task(page, 1)
 
 
+@pytest.mark.slow
 def test_a_digit_only_scrolls_to_a_question_that_is_out_of_sight(site, new_page):
     chat = [{"role": "user", "content": LONG}, {"role": "assistant", "content": "Done."}]
     question = choice("right") | {"each": "chat", "role": "assistant"}
@@ -149,6 +154,7 @@ def test_a_digit_only_scrolls_to_a_question_that_is_out_of_sight(site, new_page)
     expect(option).to_be_checked()
 
 
+@pytest.mark.slow
 def test_scrolling_changes_no_decision_and_undo_takes_one_back(site, new_page):
     team = FormTeam(site, [choice("safe")], [{"text": LONG}], policy="2/2")
     team.vote({"safe": "yes"}, {"safe": "no"})

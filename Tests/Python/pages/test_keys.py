@@ -47,6 +47,7 @@ def test_a_pedal_is_assigned_follows_its_owner_and_is_reset(site, new_page, mood
     expect(elsewhere.locator("#submit kbd")).to_have_text("Enter")
 
 
+@pytest.mark.slow
 def test_a_key_that_is_set_offline_works_and_is_sent_later(site, new_page, mood):
     page = open_desk(new_page(site.base, viewport=NARROW), mood, "cem")
     page.expected.append("ERR_INTERNET_DISCONNECTED")

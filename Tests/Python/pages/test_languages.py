@@ -14,6 +14,7 @@ def catalogue(language):
     return json.loads((REPOSITORY / "static" / "locales" / "messages" / f"{language}.json").read_text())
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("locale", "direction"), [("de-CH", "ltr"), ("ar-EG", "rtl")])
 def test_a_wrong_password_is_explained_in_the_language_of_the_browser(site, new_page, locale, direction):
     page = new_page(site.base, locale=locale)
@@ -28,6 +29,7 @@ def test_a_wrong_password_is_explained_in_the_language_of_the_browser(site, new_
     assert shown in catalogue(locale[:2]).values() and shown not in catalogue("en").values()
 
 
+@pytest.mark.slow
 def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(unbundled_site, new_page):
     site = unbundled_site
     project = site.create_project("Sprachen", kind="classification", labels=["ja", "nein"])
@@ -44,6 +46,7 @@ def test_an_error_about_a_row_is_translated_but_the_text_that_it_quotes_is_not(u
     assert message.startswith("votes.csv: Zeile ") and "Log in first" in message, message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name, content", [("notes.wav", b"No recording.\n"), ("noise.wav", bytes(range(256)) * 9)])
 def test_a_file_that_cannot_be_read_is_explained_in_german_and_leaves_no_project(site, new_page, name, content):
     page = new_page(site.base, locale="de-DE")
@@ -57,6 +60,7 @@ def test_a_file_that_cannot_be_read_is_explained_in_german_and_leaves_no_project
     assert site.lead.call("GET", "/api/v1/projects") == before
 
 
+@pytest.mark.slow
 def test_a_project_from_a_template_has_its_wording_in_the_language_of_the_page(site, new_page):
     page = new_page(site.base, locale="de-DE")
     log_in(page, "lead", "/new")

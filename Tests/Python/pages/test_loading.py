@@ -8,6 +8,7 @@ from support.run_size import quick_or_whole
 PATHS = ["/", "/new", "/annotate/1", "/check", "/account", "/audit", "/webhooks/1"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("path", quick_or_whole(PATHS[:3], PATHS))
 def test_no_control_shows_before_the_session_is_known(site, new_page, path):
     page = new_page(site.base)

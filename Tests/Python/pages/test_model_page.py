@@ -50,6 +50,7 @@ def press(within, name: str) -> None:
     within.get_by_role("button", name=name, exact=True).click()
 
 
+@pytest.mark.slow
 def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, new_page, server):
     model = project_of_tones(site, 0)
     page = open_page(site, new_page, model)
@@ -86,6 +87,7 @@ def test_a_model_is_connected_and_an_upload_reaches_the_desk_with_drafts(site, n
     expect(desk.locator("#counter")).to_have_text("6 answers today")
 
 
+@pytest.mark.slow
 def test_errors_appear_at_their_fields_and_the_key_is_kept_replaced_and_removed(site, new_page, server):
     model = project_of_tones(site, 1)
     model.connect(server.url, key="sk-first", prompt="Tones.", limits={"window": 7})
@@ -116,6 +118,7 @@ def test_errors_appear_at_their_fields_and_the_key_is_kept_replaced_and_removed(
     expect(page.locator("h1")).to_have_text("No model is connected.")
 
 
+@pytest.mark.slow
 def test_an_edit_does_not_undo_a_version_that_a_trainer_set_meanwhile(site, new_page, server):
     model = project_of_tones(site, 1)
     model.connect(server.url, version="1")
@@ -179,6 +182,7 @@ def test_a_run_that_waits_says_why_and_can_be_cancelled(site, new_page, server):
     expect(page.locator("h1")).to_have_text("2 suggestions have been written. Other tasks may still need one.")
 
 
+@pytest.mark.slow
 def test_the_spending_limit_is_raised_and_a_failed_task_is_sent_again(site, new_page, server):
     model = project_of_tones(site, 4)
     prices = {"request": 0.5, "currency": "EUR"}
@@ -220,6 +224,7 @@ def test_long_lists_of_failures_and_runs_show_more(site, new_page, server):
         expect(page.locator(section).get_by_role("button", name="Show more")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_the_form_offers_what_fits_the_question_and_the_protocol(site, new_page, server):
     model = ProjectModel(site.lead, site.create_project(next(names), kind="classification", labels=["yes", "no"]))
     page = open_page(site, new_page, model)

@@ -30,6 +30,7 @@ def open_savings(new_page, project: Project, name: str = "lead", **options):
     return page, page.locator("#savings")
 
 
+@pytest.mark.slow
 def test_it_warns_of_trust_and_of_an_accuracy_that_is_not_representative(project, new_page):
     page, savings = open_savings(new_page, project, viewport=WIDE)
     expect(savings.locator("h2")).to_have_text(re.compile(r"A suggestion saves \W?[3-7]\.\d sec\W? per answer\."))

@@ -29,6 +29,7 @@ def respond(request):
     return {"choices": [{"message": {"content": '{"label": "a"}'}, "finish_reason": "stop"}]}
 
 
+@pytest.mark.slow
 def test_a_wrong_address_key_or_name_shows_at_its_field_before_anything_is_saved(site, new_page):
     project = Project.create(site.lead)
     project.import_rows("items", [{"text": "a private letter"}])

@@ -13,6 +13,7 @@ from support.forms import FormTeam, choice
 from support.server import PASSWORD
 
 
+@pytest.mark.slow
 def test_team_matters_show_once_there_is_a_team(site, new_page):
     team = Team(site, ["ann", "bob"], 4)
     team.answer("ann", "cat")
@@ -29,6 +30,7 @@ def test_team_matters_show_once_there_is_a_team(site, new_page):
     go_to(page, "Quality")
 
 
+@pytest.mark.slow
 def test_a_lead_of_a_text_project_has_ten_pages(site, new_page):
     team = Team(site, ["ann", "bob"], 2)
     page = new_page(site.base)
@@ -46,6 +48,7 @@ def test_a_lead_of_a_text_project_has_ten_pages(site, new_page):
     assert {urlsplit(address).path for address in pages} == expected
 
 
+@pytest.mark.slow
 def test_an_anchor_opens_its_folded_section(site, new_page):
     team = Team(site, ["ann", "bob"], 2)
     page = new_page(site.base)
@@ -70,6 +73,7 @@ def test_a_folded_section_asks_for_nothing_until_it_is_opened(site, new_page):
     expect(page.get_by_label("Skills of ann")).to_be_in_viewport()
 
 
+@pytest.mark.slow
 def test_help_leads_into_the_manual(site, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"{Team(site, [], 0).path}/people")
@@ -85,6 +89,7 @@ def test_help_leads_into_the_manual(site, new_page):
     expect(page.locator("#text").get_by_role("heading", level=1)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_somebody_who_uses_a_team_link_waits_for_approval(site, new_page):
     team = Team(site, [], 1)
     lead, guest = new_page(site.base), new_page(site.base)
@@ -138,6 +143,7 @@ def test_a_help_tip_opens_and_closes_by_keyboard(site, new_page):
     expect(meaning).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page):
     team = Team(site, ["ann"], 4)
     for label in ("cat", "dog", "cat", "cat"):
@@ -154,6 +160,7 @@ def test_a_reviewer_steps_through_the_filtered_tasks_by_keyboard(site, new_page)
     assert [task["consensus"]["label"] for task in team.tasks()] == ["dog", "dog", "cat", "dog"]
 
 
+@pytest.mark.slow
 def test_review_lists_the_contested_tasks_and_its_filter_narrows_the_queue(site, new_page):
     questions = [choice("safe", title="Is it safe?"), choice("kind", title="Is it kind?")]
     chats = [{"chat": [{"role": "user", "content": text} for text in ("Hello", f"Text {n}")]} for n in range(3)]

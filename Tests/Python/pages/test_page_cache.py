@@ -28,6 +28,7 @@ def get(site, path, encoding="identity"):
         return reply.headers, reply.read()
 
 
+@pytest.mark.slow
 def test_a_page_that_was_seen_asks_only_for_itself_and_its_data_until_a_file_changes(site, new_page):
     path = f"/projects/{site.create_project('Cached')['id']}"
     page = new_page(site.base, is_fresh=True)

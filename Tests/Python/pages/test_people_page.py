@@ -12,6 +12,7 @@ def project(site):
     return site.create_project("People")
 
 
+@pytest.mark.slow
 def test_an_invitation_brings_somebody_in_once(site, project, new_page):
     lead = new_page(site.base)
     log_in(lead, "lead", f"/projects/{project['id']}/people")
@@ -86,6 +87,7 @@ def test_the_team_of_another_project_is_added_at_once_with_its_roles(site, proje
     assert roles() == before
 
 
+@pytest.mark.slow
 def test_an_existing_person_is_added_and_gets_a_new_password_by_a_link(site, project, new_page):
     site.lead.call("POST", "/api/v1/users", {"name": "Noor", "password": PASSWORD, "role": "member"})
     lead = new_page(site.base)

@@ -73,6 +73,7 @@ def test_context_plays_across_both_cuts_without_a_gap(site, desk):
     expect(desk.get_by_label("What do you hear?")).to_be_focused()
 
 
+@pytest.mark.slow
 def test_resuming_steps_back_but_playing_from_a_chosen_point_does_not(desk):
     desk.get_by_role("button", name="More player options").click()
     desk.get_by_label("Step back on resume").select_option("0.5")
@@ -131,6 +132,7 @@ def test_spectrogram_shows_the_frequency_of_a_tone(site, new_page):
     assert waveform.evaluate(FIND_LOUDEST_ROW, 0.5) * RATE / 2 == pytest.approx(3000, abs=100)
 
 
+@pytest.mark.slow
 def test_held_tasks_play_offline(desk):
     desk.expected.append("ERR_INTERNET_DISCONNECTED")
     wait_until_ready(desk)
@@ -142,6 +144,7 @@ def test_held_tasks_play_offline(desk):
         expect(desk.locator("#waveform")).to_have_attribute("data-drawn", "true")
 
 
+@pytest.mark.slow
 def test_annotator_moves_a_cut_by_keyboard_after_reading_what_happens(site, desk):
     desk.keyboard.press("Alt+f")
     expect(desk.get_by_role("dialog")).to_be_visible()

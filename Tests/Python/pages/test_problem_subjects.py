@@ -48,6 +48,7 @@ def reports(tmp_path_factory):
     return measured
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("language", ["en", "de", "ar"])
 def test_every_problem_names_its_subject_in_the_language_of_the_reader(language, reports, unbundled_site, new_page):
     page = new_page(unbundled_site.base, locale=language)

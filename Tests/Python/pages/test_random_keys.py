@@ -181,6 +181,7 @@ def same_words(value):
     return value.split() if isinstance(value, str) else value
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("screen, shape, seed", quick_or_whole(SAMPLE, list(product(SCREENS, SHAPES, [1]))))
 def test_what_is_stored_is_what_the_screen_showed(site, new_page, screen, shape, seed):
     chance = random.Random(f"{screen} {shape} {seed}")

@@ -21,6 +21,7 @@ def is_ready(page) -> bool:
     return page.locator("html[data-ready]").count() == 1
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("is_bundled", [True, False])
 def test_the_desk_is_not_ready_before_it_shows_its_task_even_if_the_clock_stands_still(request, new_page, is_bundled):
     team = Team(request.getfixturevalue("site" if is_bundled else "unbundled_site"), ["ada"], tasks=1)

@@ -40,6 +40,7 @@ def test_the_pages_name_problems_as_the_program_does():
     assert titles and titles <= {text for key, text in catalogue.items() if key.startswith("problem.name.")}
 
 
+@pytest.mark.slow
 def test_copies_are_discarded_with_undo_and_the_next_version_is_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
@@ -79,6 +80,7 @@ def test_a_search_that_left_rows_out_is_named_below_the_headline(site, new_page)
     expect(page.locator("#status")).to_contain_text(re.compile("did not search everything: .*Outliers"))
 
 
+@pytest.mark.slow
 def test_a_manager_accepts_a_problem_and_reopens_it(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=True, count=26)).freeze()
     page = open_report(site, new_page, project)
@@ -125,6 +127,7 @@ def test_doubted_labels_are_asked_again(site, new_page):
     assert project.call("GET", "versions")["versions"][-1]["examples"] == 13
 
 
+@pytest.mark.slow
 def test_a_version_with_one_split_is_not_called_fit(site, new_page):
     project = Project(site.lead, site.data).add_items(items(leaks=False)[:6]).freeze()
     assert project.export()["state"] == "done"
@@ -189,6 +192,7 @@ def test_a_stopped_export_leads_to_the_recordings_in_german(site, new_page):
     assert played.value.ok
 
 
+@pytest.mark.slow
 def test_report_of_a_version_does_not_speak_of_cleaning(site, new_page):
     def add_remarks(route):
         report = route.fetch().json()
@@ -205,6 +209,7 @@ def test_report_of_a_version_does_not_speak_of_cleaning(site, new_page):
     expect(page.locator("#report")).not_to_contain_text("cleaning")
 
 
+@pytest.mark.slow
 def test_ratings_have_the_same_alpha_in_the_report_as_on_quality(site, new_page):
     rows = [{"id": n, "text": sentence(n)} for n in range(20)]
     team = FormTeam(site, [{"name": "stars", "kind": "rating"}], rows, [{"name": "text"}], "2/2")

@@ -73,6 +73,7 @@ def test_two_who_change_at_once_do_not_overwrite_each_other(site, project, new_p
     assert site.lead.call("GET", f"/api/v1/projects/{project['id']}")["policy"].endswith("/6")
 
 
+@pytest.mark.slow
 def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, new_page):
     page = settings(site, project, new_page)
     page.get_by_label("Guidelines").click()
@@ -86,6 +87,7 @@ def test_unsaved_settings_are_asked_about_and_survive_a_reload(site, project, ne
     expect(page.get_by_role("dialog", name="Discard your changes?")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_change_of_labels_and_unsaved_settings_keep_each_other(site, new_page):
     questions = [choice("safe", title="Is it safe?"), choice("kind", title="Is it kind?")]
     team = FormTeam(site, questions, [{"text": "Hello"}], [{"name": "text"}], policy="1/1")

@@ -40,6 +40,7 @@ def labels(project: Project) -> list[str | None]:
     return [task["consensus"] and task["consensus"]["label"] for task in project.tasks()]
 
 
+@pytest.mark.slow
 def test_the_ticked_tasks_get_one_label_in_one_step(site, new_page):
     project, page = reviews(site), new_page(site.base)
     log_in(page, "lead", f"/projects/{project.id}/review?show=similar")
@@ -80,6 +81,7 @@ def test_the_ticked_tasks_get_one_label_in_one_step(site, new_page):
     assert labels(project) == [None] * 6
 
 
+@pytest.mark.slow
 def test_groups_are_split_merged_and_dissolved_and_the_history_undoes_that(site, new_page):
     page = open_first_group(site, new_page, reviews(site))
     rows, members, toast = page.locator("#inbox a"), page.locator(".member"), page.locator(".toast")

@@ -47,6 +47,7 @@ def test_the_states_are_responses_that_the_api_describes(site):
             jsonschema.validate(state[resource], content["schema"] | {"components": api["components"]})
 
 
+@pytest.mark.slow
 def test_only_a_clear_gain_is_called_one(open_state):
     for state, headline, rate, next_step in [
         ("result", "Your model makes 53% fewer", "7 in 100 words wrong, down from 15", "Use it for suggestions"),
@@ -67,6 +68,7 @@ def test_only_a_clear_gain_is_called_one(open_state):
     assert audio.value.ok
 
 
+@pytest.mark.slow
 def test_runaway_clip_is_named_apart_from_the_verdict(open_state):
     page = open_state("runaway")
     expect(page.locator("#headline")).to_contain_text("far more mistakes")
@@ -87,6 +89,7 @@ def test_download_points_to_its_readme(open_state):
     expect(open_state("result").get_by_text("README.md in the download").first).to_be_visible()
 
 
+@pytest.mark.slow
 def test_captions_hide_neither_a_training_nor_its_result(open_state):
     expect(open_state("captions-while-training").locator("#training")).to_have_attribute("aria-current", "step")
     page = open_state("captions-before-result")
@@ -102,6 +105,7 @@ def test_a_long_example_is_cut_to_the_words_that_changed(open_state):
     expect(page.get_by_role("dialog")).to_contain_text("Today we bake")
 
 
+@pytest.mark.slow
 def test_each_obstacle_is_explained(open_state):
     for state, text, may_train in [
         ("turned-off", "turned training off", False), ("not-installed", INSTALL, False),
@@ -121,6 +125,7 @@ def test_each_obstacle_is_explained(open_state):
     expect(page.locator("#training")).to_contain_text("2 tasks are left out")
 
 
+@pytest.mark.slow
 def test_a_wrong_language_is_shown_where_people_work_and_can_be_corrected(site, project, open_state):
     for address in ("/annotate/{}", "/projects/{}", "/projects/{}/speech"):
         page = open_state("language", address)
@@ -142,6 +147,7 @@ def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
     assert sent.value.url.endswith(f"&language=de&model={BASE.replace('/', '%2F')}")
 
 
+@pytest.mark.slow
 def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(open_state):
     page = open_state("captions-to-check")
     expect(page.locator("#headline")).to_contain_text("4 of your 5 files. Check 7 places")
@@ -190,6 +196,7 @@ def test_recording_that_cannot_be_cut_into_tasks_says_why(open_state):
     expect(page.get_by_role("button", name="Correct: Starter.srt")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_queued_training_and_captions_show_their_place(open_state):
     page = open_state("queued")
     expect(page.locator("#headline")).to_contain_text("It starts in about 30 minutes.")
@@ -200,6 +207,7 @@ def test_queued_training_and_captions_show_their_place(open_state):
     expect(open_state("captions").get_by_role("listitem").filter(has_text="Хлеб")).to_contain_text("Number 3 in line")
 
 
+@pytest.mark.slow
 def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_path, new_page):
     with deployment(tmp_path, "sqlite", QUORUM_WORKERS="0") as service:
         project = Dictation(service)
@@ -262,6 +270,7 @@ def test_my_words_are_the_glossary(site, project, open_state):
     assert set(aids["glossary"]) == {"sourdough", "banneton", "poolish", "biga"}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("project")
 def test_whisper_is_offered_where_the_work_starts_and_a_spelling_is_replaced(site, new_page):
     typed = site.create_project("Typed", policy="1/1")
@@ -287,6 +296,7 @@ def test_whisper_is_offered_where_the_work_starts_and_a_spelling_is_replaced(sit
     expect(page.locator("#table")).to_contain_text("Sour though is sour, though.")
 
 
+@pytest.mark.slow
 def test_snapshot_has_a_report_page_but_is_not_its_default(tmp_path, new_page):
     with deployment(tmp_path, "sqlite", QUORUM_WORKERS="0") as service:
         project = Dictation(service)

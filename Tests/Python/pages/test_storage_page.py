@@ -41,6 +41,7 @@ def open_storage(page, project) -> None:
     expect(page.locator("#rules-form")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_quota_and_rules_are_set_and_told_to_uploaders(site, project, new_page):
     page = new_page(site.base)
     open_storage(page, project)
@@ -123,6 +124,7 @@ def test_two_who_change_rules_at_once_do_not_overwrite_each_other(site, project,
     assert (now["types"], now["needs_licence"], now["quota"]) == (["txt"], True, 3_000_000_000)
 
 
+@pytest.mark.slow
 def test_a_file_is_erased_by_keyboard_once_it_is_agreed_to(site, project, new_page):
     page = new_page(site.base)
     log_in(page, "lead", f"/projects/{project['id']}")
@@ -165,6 +167,7 @@ def test_all_of_a_person_is_erased(site, project, new_page):
     assert filenames(site, project) == ["2.txt"]
 
 
+@pytest.mark.slow
 def test_deleted_export_frees_its_space_and_can_be_made_again(site, project, new_page):
     root = f"/api/v1/projects/{project['id']}"
     for answer in ("glad", "sad", "glad"):
@@ -203,6 +206,7 @@ def test_deleted_export_frees_its_space_and_can_be_made_again(site, project, new
     assert download_export(page).failure() is None
 
 
+@pytest.mark.slow
 def test_the_export_page_drops_the_link_to_a_deleted_export(site, project, new_page):
     root = f"/api/v1/projects/{project['id']}"
     site.answer("lead", project, "glad")

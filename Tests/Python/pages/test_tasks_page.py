@@ -29,6 +29,7 @@ def expect_rows(page, items: str) -> None:
     expect(page.locator("td.cell-text")).to_have_text([TEXTS[item] for item in items])
 
 
+@pytest.mark.slow
 def test_the_filter_and_the_order_are_in_the_address(site, messages, new_page):
     page = open_tasks(site, new_page, messages.id)
     page.get_by_role("searchbox").fill("FOX")
@@ -57,6 +58,7 @@ def test_the_filter_and_the_order_are_in_the_address(site, messages, new_page):
     expect_rows(page, "eacbfdg")
 
 
+@pytest.mark.slow
 def test_a_lead_is_told_what_opening_answers_costs_before_they_look(site, new_page):
     tasks = create_messages(site.lead, "warned")
     page = open_tasks(site, new_page, tasks.id, f"?state=settled&task={tasks.row('f')['id']}")
@@ -153,6 +155,7 @@ def test_space_plays_a_task_and_a_dropped_recording_is_found(site, new_page):
     expect(page.get_by_role("dialog")).to_contain_text("Found in 1 task.")
 
 
+@pytest.mark.slow
 def test_tasks_are_reopened_discarded_and_labeled_singly_or_together(site, new_page):
     project = Project.create(site.lead)
     project.import_answers({"first": "ab", "second": "ab", "third": "ab", "agreed": "aa"})
@@ -235,6 +238,7 @@ def test_somebody_alone_asks_again_and_is_served_the_task(site, new_page):
         page.goto(f"/annotate/{tasks.id}")
 
 
+@pytest.mark.slow
 def test_a_task_flagged_as_private_is_discarded_or_released(site, new_page):
     tasks = create(site.lead, "private")
     tasks.add("items", [{"id": "a", "text": "My phone number"}])
@@ -281,6 +285,7 @@ def test_a_version_names_its_filter_and_export_options_in_words(site, new_page):
     expect(version).to_contain_text("Stop on: Nothing (do not check)")
 
 
+@pytest.mark.slow
 def test_a_link_filters_by_verdict_but_never_reveals_one(site, new_page):
     tasks = create_messages(site.lead, "judged")
     verdicts = [{"id": item, "model": "judge", "label": "ham", "reason": f"Why {item}"} for item in "acg"]

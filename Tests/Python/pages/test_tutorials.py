@@ -214,6 +214,7 @@ def trace_and_delete_the_model(page):
     expect(models).to_be_hidden()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count, options", [
     pytest.param(6, {"max_steps": 2}, id="two steps"),
     pytest.param(len(ANNOUNCEMENTS), {}, id="whole", marks=[] if TAKES_PICTURES else [pytest.mark.slow(release=True)]),
@@ -234,6 +235,7 @@ def test_whisper(tmp_path, new_page, count, options):
     tutorial.finish()
 
 
+@pytest.mark.slow
 def test_cleaning(tmp_path, new_page):
     tutorial = Tutorial("cleaning", tmp_path)
     tutorial.run("head")
@@ -343,6 +345,7 @@ def label_sample(page, chats):
     assert imported.ok, imported.text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_server", [
     pytest.param(True, id="server", marks=pytest.mark.slow(release=True)), pytest.param(False, id="file")])
 def test_judge(tmp_path, new_page, has_server):

@@ -16,6 +16,7 @@ def history(tmp_path):
         yield project
 
 
+@pytest.mark.slow
 def test_tags_changes_and_lineage(history, new_page, tmp_path):
     out = history.export("v2", tmp_path / "out")
     page = new_page(history.lead.base)

@@ -57,6 +57,7 @@ def freeze(site, project) -> None:
     site.lead.call("POST", f"/api/v1/projects/{project['id']}/versions", shares)
 
 
+@pytest.mark.slow
 def test_a_webhook_is_added_watched_and_removed(site, receiver, new_page):
     project = labeled(site, "Watched")
     page = open_webhooks(site, project, new_page)

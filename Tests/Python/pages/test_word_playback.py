@@ -64,6 +64,7 @@ def site(tmp_path_factory):
         yield running
 
 
+@pytest.mark.slow
 def test_click_tap_and_key_play_a_word_and_leave_the_caret_alone(site, new_page):
     project = site.create_project("Words", policy="1/1", chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
     site.upload(project, "tones.wav", bursts(1))

@@ -101,6 +101,7 @@ def test_every_paginated_call_has_an_iterator(api):
     assert len(paginated) == sum(name.startswith("iter_") for name in dir(API))
 
 
+@pytest.mark.slow
 def test_iterators_cross_pages(api, project):
     rows = [f"{id},Text {id},{vote}" for id in range(600) for vote in ("ann,good", "bob,bad")]
     table = "\n".join(["id,text,annotator,label", *rows]).encode()

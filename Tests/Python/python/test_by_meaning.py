@@ -42,6 +42,7 @@ def test_search_by_vectors(tmp_path, monkeypatch):
             quorum_data.search(rows, vectors=matrix[:, :8], **query)
 
 
+@pytest.mark.slow
 def test_cleaning_joins_rewordings_only_on_request():
     assert leaks(quorum_data.clean(TWINS + TRAIN, TEST).splits) == 10
     train, test = quorum_data.clean(TWINS + TRAIN, TEST, join_similar=True)
@@ -51,6 +52,7 @@ def test_cleaning_joins_rewordings_only_on_request():
     assert list(quorum_data.clean(TWINS + TRAIN, reference=benchmark, divide=False, join_similar=True)) == [TRAIN]
 
 
+@pytest.mark.slow
 def test_cleaning_finds_the_pairs_that_its_own_changes_reveal():
     train = [reworded(TEST[0], seed) for seed in range(5)] + TRAIN
     assert quorum_data.clean(train, TEST, join_similar=True, keep="test")["train"] == TRAIN
@@ -59,11 +61,13 @@ def test_cleaning_finds_the_pairs_that_its_own_changes_reveal():
     assert leaks(quorum_data.clean(whole, join_similar=True).splits) == 0
 
 
+@pytest.mark.slow
 def test_cleaning_by_vectors():
     cleaned = quorum_data.clean(vectors.ROWS, vectors=vectors.matrix(vectors.ROWS), join_similar=True)
     assert cleaned.changes.index.tolist() == [3, 30, 57]
 
 
+@pytest.mark.slow
 def test_cleaning_joins_altered_pictures():
     pictures = [*map(scene, range(10)), scene(0).reduce(2)]
     rows = pandas.DataFrame({"image": [{"bytes": encoded(each), "path": None} for each in pictures]})
@@ -72,6 +76,7 @@ def test_cleaning_joins_altered_pictures():
     assert quorum_data.clean(rows[:7], rows[7:], join_similar=True, keep="test").changes.index.tolist() == [0]
 
 
+@pytest.mark.slow
 def test_cleaning_says_when_it_cannot_compare(tmp_path):
     with pytest.warns(quorum_data.QuorumWarning, match="did not look for paraphrases"):
         quorum_data.clean(TRAIN[:3], TEST[:3], join_similar=True)
@@ -79,6 +84,7 @@ def test_cleaning_says_when_it_cannot_compare(tmp_path):
     assert "on one machine; clean" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
 
 
+@pytest.mark.slow
 def test_summaries_name_parameters_and_count_rows_without_a_vector():
     report = quorum_data.measure(train=TWINS + TRAIN, test=TEST, checks="leakage.semantic", fail_on="leakage")
     for text in (report["leakage.semantic"].summary, report.failures["leakage.semantic"], report.to_html()):

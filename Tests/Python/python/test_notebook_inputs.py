@@ -72,12 +72,14 @@ def test_a_reference_that_is_not_searched_for_is_said_to_be():
         quorum_data.clean(X, reference=X, divide=False)
 
 
+@pytest.mark.slow
 def test_folds_may_be_masks():
     rows = numpy.arange(60)
     sound, leaking = quorum_data.measure_folds(X, [(rows < 40, rows >= 40), (rows < 45, rows >= 40)], checks=EXACT)
     assert sound and leaking[EXACT].summary == "5 of 20 test rows are also in train"
 
 
+@pytest.mark.slow
 def test_cleaning_returns_arrays_lists_and_pairs_as_they_came():
     pixels = numpy.random.default_rng(2).integers(0, 255, (60, 3, 3)).astype("uint8")
     (train, labels), (test, _) = quorum_data.clean((pixels[:45], Y[:45]), (pixels[40:], Y[40:]), keep="test")
@@ -86,17 +88,20 @@ def test_cleaning_returns_arrays_lists_and_pairs_as_they_came():
     assert list(quorum_data.clean(TEXTS + TEXTS[:3], divide=False)) == [TEXTS]
 
 
+@pytest.mark.slow
 def test_an_index_of_dates_is_one_of_times():
     frame = pandas.DataFrame({"text": TEXTS}, index=pandas.date_range("2024-01-01", periods=60).date)
     assert quorum_data.measure(frame[::2], frame[1::2], checks="leakage.time").verdict == "warn"
 
 
+@pytest.mark.slow
 def test_the_page_names_parameters_and_quotes_the_data_unchanged():
     copied = ["run it with --label and --text and then see what it says"]
     page = quorum_data.measure(TEXTS[:40] + copied, TEXTS[40:] + copied).to_html()
     assert "--group" not in page and "--time" not in page and "group=" in page and "label and --text" in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("call", "advice"), [
     (lambda: quorum_data.measure(X, Y), "pass labels as y="),
     (lambda: quorum_data.measure([["a", "b"], ["c"], ["d"]]), "name what each holds"),
@@ -110,6 +115,7 @@ def test_habits_from_other_libraries_get_advice(call, advice):
         call()
 
 
+@pytest.mark.slow
 def test_the_account_names_data_frames_and_not_their_temporary_files():
     reading = quorum_data.measure(TEXTS[:45], TEXTS[45:], checks=EXACT).reading
     assert reading["summary"][0] == {"heading": "Read", "text": "train: train (45 rows); test: test (15 rows)"}

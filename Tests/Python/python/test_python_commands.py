@@ -38,18 +38,21 @@ def test_clean_divides_one_table_and_keeps_index_and_types():
     pd.testing.assert_frame_equal(pd.concat([train, validation, test]).sort_index(), frame)
 
 
+@pytest.mark.slow
 @each_library
 def test_clean_follows_a_split_column(make):
     train, test = quorum_data.clean(make(TRAIN | {"split": ["test", "train", "train", "test"]}))
     assert (column(train, "text"), column(test, "text")) == (["a dull plot", "a great film"], ["weak acting"])
 
 
+@pytest.mark.slow
 def test_clean_warns_if_moved_rows_repeat_an_index_label():
     train, test = pd.DataFrame(TRAIN | {"author": list("abac")}), pd.DataFrame(TEST | {"author": list("dc")})
     with pytest.warns(quorum_data.AmbiguousIndexWarning, match="moved to train"):
         quorum_data.clean(train, test, group="author")
 
 
+@pytest.mark.slow
 def test_clean_keeps_rows_that_are_equal_by_chance():
     rows = [{"a": n % 2, "b": n // 2 % 2, "label": n // 4 % 2} for n in range(400)]
     assert sum(map(len, quorum_data.clean(rows))) == 400
@@ -64,6 +67,7 @@ def after_move(train, test):
     return quorum_data.clean(train, test, group="author")["train"]
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("error::UserWarning")
 def test_moved_rows_take_the_types_of_their_new_split():
     train = pd.DataFrame(DESTINATION).astype({"text": "category", "author": "category", "label": "int8"})
@@ -76,6 +80,7 @@ def test_moved_rows_take_the_types_of_their_new_split():
     assert after_move(train, pa.table(ORIGIN)).schema == train.schema
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*numbered differently")
 @pytest.mark.parametrize(("classes", "expected"), [(None, 1), (["good", "bad"], 0)])
 def test_a_dataset_keeps_its_classes_and_format_when_rows_move(classes, expected):
@@ -86,6 +91,7 @@ def test_a_dataset_keeps_its_classes_and_format_when_rows_move(classes, expected
     assert column(moved, "label") == [1, 0, expected]
 
 
+@pytest.mark.slow
 @each_library
 def test_clean_warns_if_moved_rows_do_not_fit(make):
     test = ORIGIN | {"extra": [5] * 3, "weight": [0.5] * 3}
@@ -95,6 +101,7 @@ def test_clean_warns_if_moved_rows_do_not_fit(make):
     assert "extra" not in str(moved)
 
 
+@pytest.mark.slow
 @each_library
 def test_clean_warns_if_it_drops_an_unlabeled_row_instead_of_moving_it(make):
     test = {"text": ORIGIN["text"], "author": ORIGIN["author"]}
@@ -102,6 +109,7 @@ def test_clean_warns_if_it_drops_an_unlabeled_row_instead_of_moving_it(make):
         assert column(after_move(make(DESTINATION), make(test)), "text") == DESTINATION["text"]
 
 
+@pytest.mark.slow
 def test_clean_returns_a_dataset_dict():
     data = datasets.DatasetDict(train=datasets.Dataset.from_dict(TRAIN), hard=datasets.Dataset.from_dict(TEST))
     assert quorum_data.clean(data, keep="hard").splits.num_rows == {"train": 2, "hard": 2}
@@ -110,6 +118,7 @@ def test_clean_returns_a_dataset_dict():
     assert raised.value.code == "unknown_split"
 
 
+@pytest.mark.slow
 def test_clean_writes_files(tmp_path):
     paths = [tmp_path / "a.csv", tmp_path / "b.csv"]
     for columns, path in zip((TRAIN, TEST), paths, strict=True):
@@ -129,6 +138,7 @@ def test_search_ranks_rows_across_splits(make):
     assert column(quorum_data.search(data, text="nothing in common"), "similarity") == []
 
 
+@pytest.mark.slow
 def test_search_reads_positions_as_it_reports_them(tmp_path):
     frame = pd.DataFrame(TRAIN | {"split": ["test", "train", "train", "test"]})
     frame.to_csv(tmp_path / "data.csv", index=False)
@@ -138,6 +148,7 @@ def test_search_reads_positions_as_it_reports_them(tmp_path):
         quorum_data.search(frame, row=("test", 1))
 
 
+@pytest.mark.slow
 def test_search_by_row_by_sound_and_in_files(tmp_path):
     frame = pd.DataFrame(TRAIN, index=list("abcd"))
     assert quorum_data.search(frame, row=0).index.tolist() == ["c"]
@@ -158,6 +169,7 @@ def test_consensus_keeps_the_types_of_the_votes(make):
     assert sorted(column(result.workers, "worker")) == [1, 2, 3]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "task",
     [datetime.date(2020, 1, 2), pd.Timestamp("2020-01-02"), pd.Timestamp("2020-01-02 03:04:05.25", tz="Asia/Tokyo")],
@@ -169,11 +181,13 @@ def test_consensus_keeps_dates(task):
         assert column(quorum_data.consensus(table).labels, "task") == [task]
 
 
+@pytest.mark.slow
 def test_consensus_keeps_class_numbers():
     votes = datasets.Dataset.from_dict(VOTES).class_encode_column("answer")
     assert column(quorum_data.consensus(votes).labels, "label") == [0, 1]
 
 
+@pytest.mark.slow
 def test_consensus_takes_weights_and_gold_by_key():
     votes = pd.DataFrame(VOTES).set_index(["item", "rater"])
     gold = pd.Series({9: True, 10: False})
@@ -182,12 +196,14 @@ def test_consensus_takes_weights_and_gold_by_key():
     assert result.workers.set_index("worker")["gold_accuracy"].to_dict() == {1: 0, 2: 0, 3: 1}
 
 
+@pytest.mark.slow
 def test_consensus_of_one_column_per_worker_uses_the_index():
     votes = pd.DataFrame({"a": [1, 2], "b": [1, None], "c": [3, 2]}, index=["y", "x"])
     labels = quorum_data.consensus(votes, worker=["a", "b", "c"]).labels
     assert labels[["task", "label", "support"]].to_numpy().tolist() == [["y", 1, 2], ["x", 2, 2]]
 
 
+@pytest.mark.slow
 def test_consensus_of_transcripts_in_a_file(tmp_path):
     (tmp_path / "votes.csv").write_text("task,worker,label\n007,a,the red car\n007,b,a red cat\n007,c,the bed cat\n")
     result = quorum_data.consensus(tmp_path / "votes.csv", "rover")
@@ -202,6 +218,7 @@ def test_chunks_cover_the_recording():
     assert sum(soundfile.info(path).frames for path in chunks["path"]) == soundfile.info(recording).frames
 
 
+@pytest.mark.slow
 def test_chunk_reports_warnings_and_errors(tmp_path):
     text = tmp_path / "menu.txt"
     text.write_bytes("Le café est très bon à Genève.".encode("cp1252"))

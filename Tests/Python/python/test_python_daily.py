@@ -24,6 +24,7 @@ def test_the_text_of_init_is_taken_as_settings(tmp_path, monkeypatch):
     assert quorum_data.measure(settings=settings, checks="rules").splits == {"train": 200}
 
 
+@pytest.mark.slow
 def test_compare_takes_frames():
     settings = quorum_data.init(trips(0), daily=True)
     assert quorum_data.measure(trips(1), settings=settings, compare=trips(0))
@@ -35,6 +36,7 @@ def test_compare_takes_frames():
         quorum_data.measure(trips(2), trips(3), compare=trips(0))
 
 
+@pytest.mark.slow
 def test_a_baseline_is_updated(tmp_path):
     path, first = tmp_path / "baseline.json", quorum_data.measure(trips(0), **QUICK)
     first.save_baseline(path)
@@ -47,6 +49,7 @@ def test_a_baseline_is_updated(tmp_path):
         quorum_data.measure(trips(1), compare=first, update_baseline=True)
 
 
+@pytest.mark.slow
 def test_a_saved_report_is_loaded(tmp_path):
     train = orders(1, 200)
     report = quorum_data.measure(train, train[:20], checks="leakage")
@@ -64,6 +67,7 @@ def test_a_saved_report_is_loaded(tmp_path):
         quorum_data.Report.load(tmp_path / "baseline.json")
 
 
+@pytest.mark.slow
 def test_ratios_and_a_seed_choose_the_division():
     table = orders(1, 500)
     cleaned = quorum_data.clean(table, ratios=(0.6, 0.1, 0.3))
@@ -76,6 +80,7 @@ def test_ratios_and_a_seed_choose_the_division():
     assert train["start"].max() < test["start"].min() and len(test) == pytest.approx(250, abs=5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "words"),
     [({"ratios": (1,)}, "sizes of train"), ({"ratios": (8, -1, 1)}, "sizes of train"), ({"ratios": (1, 0)}, "sizes"),
@@ -86,6 +91,7 @@ def test_a_division_that_cannot_be_made_is_refused(options, words):
         quorum_data.clean(orders(1, 50), **options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "convert",
     [lambda table: table, polars.from_pandas, pyarrow.Table.from_pandas, datasets.Dataset.from_pandas,

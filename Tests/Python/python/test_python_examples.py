@@ -32,6 +32,7 @@ def endpoint():
         yield server.url
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", public_objects())
 def test_docstring_example(name, endpoint, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

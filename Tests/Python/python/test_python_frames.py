@@ -28,6 +28,7 @@ def test_rows_keep_the_index(index):
     assert frame.drop(duplicates(frame).surplus.index).equals(frame.drop_duplicates())
 
 
+@pytest.mark.slow
 def test_a_repeated_index_label_warns():
     frame = pd.DataFrame(TRAIN, index=[0, 1, 1, 2])
     check = duplicates(frame)
@@ -37,6 +38,7 @@ def test_a_repeated_index_label_warns():
     assert check.drop_surplus().equals(frame.drop_duplicates())
 
 
+@pytest.mark.slow
 def test_an_index_label_of_another_split_warns():
     check = quorum_data.measure(train=pd.DataFrame(TRAIN), test=pd.DataFrame(TEST))["leakage.exact_overlap"]
     with pytest.warns(quorum_data.AmbiguousIndexWarning, match="from train would remove the wrong rows"):
@@ -51,6 +53,7 @@ def test_surplus_is_dropped_from_one_split_when_both_have_some():
     assert train.drop(check.surplus_in("train").index).equals(train.drop_duplicates())
 
 
+@pytest.mark.slow
 def test_a_frame_with_a_split_column_is_not_returned_as_one_split():
     check = duplicates(pd.DataFrame(TRAIN | {"split": ["train", "test"] * 2}))
     with pytest.raises(TypeError, match="'train' is only part of the frame"):
@@ -58,6 +61,7 @@ def test_a_frame_with_a_split_column_is_not_returned_as_one_split():
     assert check.drop_surplus().index.tolist() == [0, 1, 3]
 
 
+@pytest.mark.slow
 def test_a_dict_must_hold_splits():
     with pytest.raises(TypeError, match="pass a dict of columns as a data frame"):
         quorum_data.measure(TRAIN)
@@ -65,12 +69,14 @@ def test_a_dict_must_hold_splits():
         quorum_data.measure({"a=b": pd.DataFrame(TRAIN)})
 
 
+@pytest.mark.slow
 def test_a_role_can_name_an_index_level():
     train, test = pd.DataFrame(TRAIN, index=list("aabc")), pd.DataFrame(TEST, index=list("dc"))
     report = quorum_data.measure(train=train.rename_axis("who"), test=test.rename_axis("who"), group="who")
     assert report["leakage.group"].rows["text"].tolist() == ["weak acting", "a fine score"]
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:The inplace keyword")
 def test_dropping_rows_in_place_does_not_change_the_report():
     frame = pd.DataFrame(TRAIN)
@@ -79,6 +85,7 @@ def test_dropping_rows_in_place_does_not_change_the_report():
     assert check.rows.index.tolist() == [0, 2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names", [[0, 1], pd.MultiIndex.from_tuples([("x", "text"), ("y", 1)])], ids=["int", "multi"])
 def test_column_names_need_not_be_strings(names):
     frame = pd.DataFrame(TRAIN).set_axis(names, axis=1)
@@ -86,6 +93,7 @@ def test_column_names_need_not_be_strings(names):
     assert (surplus[names[1]].tolist(), surplus["split"].tolist()) == (["good"], ["data"])
 
 
+@pytest.mark.slow
 @each_library
 def test_a_split_column_divides_the_frame_and_keeps_its_name(make):
     report = quorum_data.measure(make(TRAIN | {"split": ["test", "train", "train", "test"]}), checks="leakage")
@@ -94,6 +102,7 @@ def test_a_split_column_divides_the_frame_and_keeps_its_name(make):
     assert column(rows, "split") == column(rows, "quorum_split") == ["train", "test"]
 
 
+@pytest.mark.slow
 @each_library
 def test_splits_may_differ_in_columns_and_types(make):
     train, test = make(TRAIN | {"stars": [5, 1, 5, 2]}), make({"text": TEST["text"], "stars": ["one", "five"]})
@@ -121,12 +130,14 @@ THREE_VALUES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("values", THREE_VALUES.values(), ids=THREE_VALUES)
 def test_pandas_columns_of_any_type_are_compared(values):
     frame = pd.DataFrame({"value": pd.Series(values), "shop": "north"}).iloc[[0, 1, 2, 0]]
     assert duplicates(frame).rows["position"].tolist() == [0, 3]
 
 
+@pytest.mark.slow
 def test_polars_queries_and_types_that_arrow_lacks():
     frame = pl.DataFrame(TRAIN, schema_overrides={"label": pl.Categorical}).with_columns(big=pl.lit(1, pl.Int128))
     assert duplicates(frame.lazy().reverse()).drop_surplus().equals(frame.reverse().head(3))
@@ -134,6 +145,7 @@ def test_polars_queries_and_types_that_arrow_lacks():
     assert duplicates(objects).surplus["object"].to_list() == [1j]
 
 
+@pytest.mark.slow
 def test_arrow_streams_with_views_and_changing_dictionaries():
     table = pa.concat_tables(
         pa.table({"text": pa.array(part["text"], pa.string_view()), "y": pa.array(part["label"]).dictionary_encode()})
@@ -142,6 +154,7 @@ def test_arrow_streams_with_views_and_changing_dictionaries():
     assert column(duplicates(table.to_reader()).surplus, "text") == ["a great film", "a dull plot"]
 
 
+@pytest.mark.slow
 def test_recording_paths_are_relative_to_the_working_directory(monkeypatch):
     monkeypatch.chdir(SOUNDS)
     frame = pd.DataFrame({"audio": ["vm-login.wav", "vm-goodbye.wav", "./vm-login.wav"]})
@@ -156,6 +169,7 @@ def stored(tmp_path_factory):
     return datasets.load_from_disk(folder)
 
 
+@pytest.mark.slow
 def test_a_dataset_is_read_from_its_own_files(stored):
     report = quorum_data.measure(stored)
     digests = [hashlib.sha256(Path(file["filename"]).read_bytes()).hexdigest() for file in stored.cache_files]
@@ -178,6 +192,7 @@ VIEWS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("view", VIEWS.values(), ids=VIEWS)
 def test_a_changed_dataset_is_measured_as_it_is_now(stored, view):
     data = view(stored)
@@ -188,6 +203,7 @@ def test_a_changed_dataset_is_measured_as_it_is_now(stored, view):
     assert column(report["duplicates.exact"].surplus, "position") == frame.index[frame.duplicated()].tolist()
 
 
+@pytest.mark.slow
 def test_class_labels_that_differ_between_splits_become_names(stored):
     test = datasets.Dataset.from_dict(TEST).cast_column("label", datasets.ClassLabel(names=["good", "bad"]))
     with pytest.warns(quorum_data.QuorumWarning, match="^test: the classes of 'label' are numbered differently"):
@@ -195,6 +211,7 @@ def test_class_labels_that_differ_between_splits_become_names(stored):
     assert column(report["leakage.exact_overlap"].rows, "label") == ["bad", "bad"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("embedded", [True, False])
 def test_audio_features_are_compared_by_sound(embedded):
     paths = [SOUNDS / f"{name}.wav" for name in ("vm-login", "vm-goodbye", "vm-login")]

@@ -51,12 +51,14 @@ def test_rows_are_all_that_pandas_finds():
     pd.testing.assert_frame_equal(frame.drop(check.surplus.index), frame.drop_duplicates())
 
 
+@pytest.mark.slow
 def test_a_row_with_several_findings_is_listed_once():
     frame = pd.DataFrame({"to": ["nobody", "write to desk@uni.edu"], "cc": ["nobody", "ask office@uni.edu"]})
     rows = quorum_data.measure(frame, checks="privacy")["privacy.pii"].rows
     assert rows["column"].to_dict() == {1: "cc, to"}
 
 
+@pytest.mark.slow
 def test_rows_of_files_are_indexed_by_position(files, splits):
     assert duplicates(files["train"]).surplus.index.tolist() == [2]
     rows = duplicates(train=list(files.values())).surplus
@@ -75,6 +77,7 @@ def test_the_gate_decides_the_truth_value(splits):
         quorum_data.testing.assert_passes(quorum_data.measure(splits, fail_on="leakage.group"))
 
 
+@pytest.mark.slow
 def test_thresholds_are_a_dict(splits):
     report = quorum_data.measure(splits, thresholds={"drift.columns": {"psi_warn": 1e-5}}, checks="drift")
     assert report.to_dict()["settings"]["thresholds"]["drift.columns.psi_warn"] == 1e-5
@@ -82,6 +85,7 @@ def test_thresholds_are_a_dict(splits):
         quorum_data.measure(splits, thresholds={"drift.columns": {"psi": 1}})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["--help", "-1", "a, b", "a=b"])
 def test_column_names_are_not_parsed_as_options(name):
     frame = pd.DataFrame(TRAIN).rename(columns={"label": name})
@@ -89,12 +93,14 @@ def test_column_names_are_not_parsed_as_options(name):
     assert roles["label"]["column"] == roles["groups"][0]["column"] == name
 
 
+@pytest.mark.slow
 def test_a_path_may_start_with_a_dash(files, monkeypatch):
     monkeypatch.chdir(files["train"].parent)
     files["train"].rename("-train.csv")
     assert duplicates("-train.csv").verdict == "fail"
 
 
+@pytest.mark.slow
 def test_a_temporary_folder_in_memory_only_rules_out_a_memory_limit(splits):
     assert duplicates(splits, temporary="/dev/shm").values == duplicates(splits).values
     with pytest.raises(quorum_data.CommandError, match="is itself in memory"):
@@ -113,6 +119,7 @@ def test_temporary_files_leave_no_trace(splits, tmp_path):
     assert not list(folder.iterdir())
 
 
+@pytest.mark.slow
 def test_a_report_can_be_pickled_and_saved(splits, tmp_path):
     report = pickle.loads(pickle.dumps(quorum_data.measure(splits)))
     assert report["duplicates.exact"].surplus["text"].to_dict() == {2: "a great film"}
@@ -122,6 +129,7 @@ def test_a_report_can_be_pickled_and_saved(splits, tmp_path):
         report["duplicate.exact"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "error", "message"),
     [

@@ -17,6 +17,7 @@ def test_importing_loads_no_library():
     assert not LIBRARIES & set(run_python("print(*sys.modules)").stdout.split())
 
 
+@pytest.mark.slow
 def test_it_works_without_any_library(tmp_path):
     (tmp_path / "data.csv").write_text("text,label\ngood,1\nbad,0\ngood,1\n")
     code = f"""
@@ -26,6 +27,7 @@ def test_it_works_without_any_library(tmp_path):
     assert run_python(code, without=LIBRARIES).stdout == "2\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("library", ["pandas", "polars"])
 def test_frames_work_without_pyarrow(library):
     code = f"""
@@ -37,17 +39,20 @@ def test_frames_work_without_pyarrow(library):
     assert run_python(code, without=["pyarrow"]).stdout == "[2]\n"
 
 
+@pytest.mark.slow
 def test_the_module_is_the_command_and_has_its_version():
     printed = subprocess.check_output([sys.executable, "-m", "quorum_data", "--version"], env=environment(), text=True)
     assert printed == subprocess.check_output([PROGRAM, "--version"], text=True) == quorum_data.__version__ + "\n"
 
 
+@pytest.mark.slow
 def test_a_missing_program_is_explained(monkeypatch, tmp_path):
     monkeypatch.setenv("QUORUM_BIN", str(tmp_path / "quorum"))
     with pytest.raises(quorum_data.QuorumError, match="QUORUM_BIN is .* not an executable file"):
         quorum_data.measure("data.csv")
 
 
+@pytest.mark.slow
 def test_progress_outside_a_terminal_is_shown_only_on_request(capsys):
     duplicates([{"text": "good"}])
     assert capsys.readouterr().err == ""
@@ -55,6 +60,7 @@ def test_progress_outside_a_terminal_is_shown_only_on_request(capsys):
     assert "measure:   0%" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL], ids=["interrupted", "killed"])
 def test_the_program_stops_with_python(number, tmp_path):
     pipe = tmp_path / "endless.csv"
@@ -77,6 +83,7 @@ def test_the_program_stops_with_python(number, tmp_path):
         assert list(tmp_path.iterdir()) == [pipe]
 
 
+@pytest.mark.slow
 def test_type_checkers_follow_the_frame_type(tmp_path):
     (tmp_path / "usage.py").write_text("""
 from pathlib import Path

@@ -31,6 +31,7 @@ def test_a_dict_of_settings_checks_and_cleans_frames():
         quorum_data.measure(train, settings={"columns": {"age": {"maxx": 1}}})
 
 
+@pytest.mark.slow
 def test_a_file_names_the_data_the_gate_and_the_baseline(tmp_path):
     data = write_splits(tmp_path / "data", train=orders(1, 200))
     path = tmp_path / "quorum.yaml"

@@ -46,6 +46,7 @@ def test_a_collection_has_a_report_with_flagged_rows_for_each_subset(shops):
     assert measure(pd.DataFrame(TRAIN)).subsets == {}
 
 
+@pytest.mark.slow
 def test_a_collection_prints_a_line_for_each_subset(shops):
     report = measure(shops)
     assert repr(report).splitlines()[:4] == [
@@ -59,6 +60,7 @@ def test_a_collection_prints_a_line_for_each_subset(shops):
     assert all(f">{name}</code>" in report._repr_html_() for name in SHOPS)
 
 
+@pytest.mark.slow
 def test_subsets_are_chosen_by_name_or_glob(shops):
     assert list(measure(shops, subset="*er*").subsets) == ["bakery", "grocer"]
     assert list(measure(shops, subset=["florist", "grocer"]).subsets) == ["florist", "grocer"]
@@ -68,6 +70,7 @@ def test_subsets_are_chosen_by_name_or_glob(shops):
         measure(shops, subset="grocr")
 
 
+@pytest.mark.slow
 def test_names_with_several_parts_keep_their_rows_apart():
     for year in ("2023", "2024"):
         write_shops(Path("shops", year), {"grocer": shop_frames()["grocer" if year == "2024" else "bakery"]})
@@ -75,6 +78,7 @@ def test_names_with_several_parts_keep_their_rows_apart():
     assert [len(own[LEAK].surplus) for own in report.subsets.values()] == [0, 3]
 
 
+@pytest.mark.slow
 def test_a_failure_names_every_subset_and_the_line_that_accepts_it(shops):
     frames = shop_frames()
     pd.concat([frames["bakery"]["test"], frames["bakery"]["train"][:3]]).to_csv(shops / "bakery/test.csv", index=False)
@@ -84,12 +88,14 @@ def test_a_failure_names_every_subset_and_the_line_that_accepts_it(shops):
         quorum_data.testing.assert_passes(report)
 
 
+@pytest.mark.slow
 def test_the_settings_of_each_subset_apply():
     report = measure(settings=write_edited_shops(Path("shops")))
     assert [own.verdict for own in report.subsets.values()] == ["fail", "pass", "fail"]
     assert "accepted  florist: duplicates.exact: Both were sent twice." in repr(report)
 
 
+@pytest.mark.slow
 def test_subsets_that_train_one_model_are_checked_together(shops):
     frames = shop_frames()
     test = pd.concat([frames["bakery"]["test"], frames["florist"]["train"][9:12]])
@@ -101,6 +107,7 @@ def test_subsets_that_train_one_model_are_checked_together(shops):
     assert report.together[0][LEAK].verdict == "fail"
 
 
+@pytest.mark.slow
 def test_an_unreadable_subset_is_an_error_that_has_the_report_of_the_others(shops):
     (shops / "bakery/test.csv").write_text("text,label\n")
     with pytest.raises(quorum_data.CommandError, match="bakery/test.csv") as caught:
@@ -112,6 +119,7 @@ def test_an_unreadable_subset_is_an_error_that_has_the_report_of_the_others(shop
         report.save_baseline("baseline.json")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["report", "baseline"])
 def test_a_baseline_covers_all_subsets(shops, form):
     earlier = measure(shops)
@@ -143,6 +151,7 @@ def test_clean_writes_each_subset_and_lists_the_changes(shops):
     assert measure("clean", subset="*").verdict == "pass"
 
 
+@pytest.mark.slow
 def test_the_repair_that_a_report_offers_runs(shops):
     settings = {"data": "shops/{subset}/{split}.csv"}
     call = 'quorum_data.clean(divide=False, settings=settings, subset=\'*er*\', out="clean")'
@@ -151,6 +160,7 @@ def test_the_repair_that_a_report_offers_runs(shops):
     assert list(cleaned.subsets) == ["bakery", "grocer"]
 
 
+@pytest.mark.slow
 def test_init_describes_the_subsets(shops):
     assert "shops/{subset}/{split}.csv" in quorum_data.init(shops, out="quorum.yaml")
     assert list(measure(settings="quorum.yaml").subsets) == SHOPS
@@ -158,6 +168,7 @@ def test_init_describes_the_subsets(shops):
     assert list(measure(settings="two.yaml").subsets) == ["bakery", "grocer"]
 
 
+@pytest.mark.slow
 def test_a_doubtful_report_opens_with_its_proposal_and_questions():
     report = measure(write_doubtful(Path("desk")))
     assert [doubt["files"] for doubt in report.doubts] == [["desk/<b>agents.csv"]]
@@ -184,6 +195,7 @@ def test_settings_accept_the_proposal_with_or_without_its_folder():
     assert measure(folder / "test.csv", settings=edited).splits == {"data": 13}
 
 
+@pytest.mark.slow
 def test_a_doubt_about_a_collection_is_one_about_each_subset():
     write_shops(Path("seeds"), dict.fromkeys(["first", "second"], shop_frames()["bakery"]))
     report = measure("seeds")

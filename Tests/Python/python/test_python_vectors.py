@@ -25,6 +25,7 @@ def test_vectors_as_a_column_a_file_or_arrays(tmp_path):
     assert found(train=TRAIN, reference=TEST, vectors={"train": matrix(TRAIN), "reference": matrix(TEST)}) == PLANTED
 
 
+@pytest.mark.slow
 def test_arrays_that_do_not_fit():
     with pytest.raises(quorum_data.CommandError, match=r"^vectors: it has 20 vectors for 60 rows"):
         found(ROWS, vectors=matrix(TEST))
@@ -34,12 +35,14 @@ def test_arrays_that_do_not_fit():
         found(ROWS, vectors=[[1, 2], [3]])
 
 
+@pytest.mark.slow
 def test_a_server(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_CACHE", str(tmp_path))
     with ModelServer(embeddings_response) as server:
         assert found(TRAIN, reference=TEST, embed="tiny", embed_endpoint=server.url) == PLANTED
 
 
+@pytest.mark.slow
 def test_models_run_in_the_callers_interpreter(tmp_path):
     venv.create(tmp_path, symlinks=True)
     command = [tmp_path / "bin/python", "-c", f"import quorum_data; quorum_data.measure({list(TEST.text)}, embed='x')"]

@@ -82,6 +82,7 @@ def test_pytest(leaks, monkeypatch):
     assert ("leakage.exact_overlap" in shell("pytest test_data.py", status=int(leaks))) == leaks
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", ["github-actions", "gitlab-ci"])
 def test_a_daily_job_pushes_only_the_days_that_pass_or_are_accepted(system, tmp_path, monkeypatch):
     job = example(f"daily-{system}.yml")

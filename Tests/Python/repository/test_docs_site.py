@@ -57,6 +57,7 @@ def test_every_option_of_a_command_is_on_its_page(built):
         assert options and options <= set(re.findall(r"--[\w-]+", text))
 
 
+@pytest.mark.slow
 def test_every_check_has_a_page_without_names_from_the_code(built):
     command = [quorum_binary(), "measure", REPOSITORY / "examples/reviews.csv", "--json", "-", "--fail-on", "none"]
     for check in json.loads(subprocess.check_output(command))["checks"]:
@@ -66,11 +67,13 @@ def test_every_check_has_a_page_without_names_from_the_code(built):
     assert "psi_warn 0.1 population stability index" in text_of(built / "reference/checks/all/drift.columns.html")
 
 
+@pytest.mark.slow
 def test_fields_have_types_and_meanings(built):
     assert "gold.rate number The fraction of served tasks that are gold." in text_of(built / "api/objects.html")
     assert "gold.rate? number or null The fraction of served tasks" in text_of(built / "api/projects.html")
 
 
+@pytest.mark.slow
 def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(REPOSITORY / "scripts")
     from docs_site.fields import Meanings
@@ -86,12 +89,14 @@ def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
         Reference(Document({}, {"Box": box}), Meanings(SwiftSource(tmp_path))).generate({})
 
 
+@pytest.mark.slow
 def test_the_sample_files_can_be_downloaded(built):
     assert 'href="../../examples.zip"' in (built / "repository/examples/index.html").read_text()
     with zipfile.ZipFile(built / "examples.zip") as archive:
         assert archive.read("examples/reviews.csv") == (REPOSITORY / "examples/reviews.csv").read_bytes()
 
 
+@pytest.mark.slow
 def test_a_whole_question_finds_its_page_first(built, page):
     page.goto((built / "index.html").as_uri())
     search = page.get_by_role("textbox", name="Search")
@@ -125,6 +130,7 @@ def test_a_page_of_each_folder_is_accessible(built, page, window, scheme):
     assert faults == {}
 
 
+@pytest.mark.slow
 def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
     schemes = set()
     page.on("request", lambda request: schemes.add(urlsplit(request.url).scheme))

@@ -48,6 +48,7 @@ def test_the_pre_commit_hook_runs_for_every_table():
     assert [name for name in [*table_names(), "train.py"] if not re.search(hook["files"], name)] == ["train.py"]
 
 
+@pytest.mark.slow
 def test_python_takes_the_name_of_a_missing_table_for_a_path():
     groups = file_formats()["groups"]
     for extension in groups["tables"] + groups["compressions"]:

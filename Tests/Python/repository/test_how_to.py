@@ -37,6 +37,7 @@ def addresses(tmp_path):
         yield {"http://127.0.0.1:8080": visitor.base, "http://localhost:11434": model.url}
 
 
+@pytest.mark.slow_variants("asr", "ci")
 @pytest.mark.parametrize(
     "name", [pytest.param(name, marks=pytest.mark.slow(release=True)) if name in SLOW else name for name in NAMES])
 def test_guide_works_as_written(name, tmp_path, addresses):
@@ -46,6 +47,7 @@ def test_guide_works_as_written(name, tmp_path, addresses):
     assert guide.names <= CONTROLS
 
 
+@pytest.mark.slow
 def test_recorded_verdicts_take_the_place_of_the_judge(tmp_path, addresses):
     """The recorded judge passes other chats than the stand-in, so its own pass rate differs."""
     changes = {"my-model": "recorded", "Judge alone: 86%": "Judge alone: 81%"}

@@ -69,10 +69,12 @@ def test_a_virtual_environment_starts_no_python(installed, moved):
         assert launch("quorum", prefix, PATH=str(prefix / "bin")) == (prefix / "bin/python", False)
 
 
+@pytest.mark.slow
 def test_a_chosen_python_is_kept(installed):
     assert launch(installed / "bin/quorum", installed, QUORUM_PYTHON="/chosen") == (Path("/chosen"), False)
 
 
+@pytest.mark.slow
 def test_links_lead_to_the_installation(moved, tmp_path):
     (tmp_path / "cache").mkdir()
     (moved / "bin/quorum").symlink_to((moved / "bin/quorum").rename(tmp_path / "cache/quorum"))
@@ -81,6 +83,7 @@ def test_links_lead_to_the_installation(moved, tmp_path):
     assert launch(os.path.relpath(tmp_path / "quorum"), moved) == (moved / "bin/python", False)
 
 
+@pytest.mark.slow
 def test_a_user_installation_asks_python_only_if_there_are_two(wheel, tmp_path, monkeypatch):
     python = Path(sys.executable).resolve()
     monkeypatch.setenv("PYTHONUSERBASE", str(tmp_path))
@@ -92,11 +95,13 @@ def test_a_user_installation_asks_python_only_if_there_are_two(wheel, tmp_path, 
     assert launch(tmp_path / "bin/quorum", packages, PYTHONUSERBASE=str(tmp_path)) == (python, True)
 
 
+@pytest.mark.slow
 def test_another_layout_is_left_to_python(wheel, tmp_path):
     install(wheel, sys.executable, "--target", tmp_path)
     assert launch(tmp_path / "bin/quorum", tmp_path, PYTHONPATH=str(tmp_path)) == (Path(sys.executable), True)
 
 
+@pytest.mark.slow
 def test_a_copy_says_what_to_do(installed, tmp_path):
     done = subprocess.run(shutil.copy(installed / "bin/quorum", tmp_path), capture_output=True, text=True, check=False)
     assert done.returncode == 127 and "use a link" in done.stderr

@@ -31,6 +31,7 @@ def test_a_typed_script_may_import_untyped_ones(check):
     assert (done.returncode, done.stderr) == (0, "")
 
 
+@pytest.mark.slow
 def test_wrong_and_missing_types_are_errors(check):
     done = check(IMPORT + "/** @type {number} */\nconst count = 'one';\nconst key = (word) => normaliseWord(word);\n")
     assert done.returncode == 1 and "words.js" not in done.stderr

@@ -42,6 +42,7 @@ def data_folder(tmp_path_factory):
     return data
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("page", [page for page in PAGES if can_run(page)])
 def test_opening_example_works_as_written(page, tmp_path, data_folder):
     (tmp_path / "opening.md").write_text(opening(page))

@@ -85,6 +85,7 @@ def table(tmp_path_factory):
     """))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("column", "cdf"), {
     "uniform": stats.uniform(-2, 8).cdf,
     "normal": stats.norm(40, 12).cdf,
@@ -97,6 +98,7 @@ def test_numbers_follow_their_distribution(table, column, cdf):
     assert stats.kstest(table[column], cdf).pvalue > SIGNIFICANCE
 
 
+@pytest.mark.slow
 def test_discrete_values_follow_their_weights(table):
     assert fits(table["die"], dict.fromkeys(range(1, 7), 1))
     assert fits(table["rank"], {rank: rank**-2 for rank in range(1, 6)})
@@ -107,11 +109,13 @@ def test_discrete_values_follow_their_weights(table):
     assert table["price"].round(2).equals(table["price"])
 
 
+@pytest.mark.slow
 def test_times_are_uniform(table):
     first, last = pd.Timestamp("1960-01-01"), pd.Timestamp("2024-02-29T12:00:00")
     assert stats.kstest((pd.to_datetime(table["at"]) - first) / (last - first), "uniform").pvalue > SIGNIFICANCE
 
 
+@pytest.mark.slow
 def test_strings_follow_their_pattern_and_vocabulary(table):
     assert table["code"].str.fullmatch(r"[A-Z][a-z]-\d\d#é").all()
     assert table["code"].nunique() > 9000
@@ -123,6 +127,7 @@ def test_strings_follow_their_pattern_and_vocabulary(table):
     assert stats.linregress(np.log(np.arange(1, 51)), np.log(counts.iloc[:50])).slope == pytest.approx(-1, abs=0.05)
 
 
+@pytest.mark.slow
 def test_columns_are_correlated_as_stated_and_otherwise_independent(table):
     names = ["uniform", "normal", "truncated", "lognormal", "exponential"]
     scores = pd.DataFrame(stats.norm.ppf(table[names].rank() / (len(table) + 1)))
@@ -133,6 +138,7 @@ def test_columns_are_correlated_as_stated_and_otherwise_independent(table):
     assert abs(table["uniform"].autocorr()) < 0.035
 
 
+@pytest.mark.slow
 def test_cases_follow_the_given_column(table):
     assert set(table.loc[table["country"] == "no", "city"]) == {"Oslo"}
     assert fits(table.loc[table["country"] == "007", "city"], {"Bern": 3, "Chur": 1})
@@ -175,6 +181,7 @@ def pairs(rows, truth, *kinds):
     return (rows.set_index("id").loc[truth[column]].reset_index(drop=True) for column in ("id", "source_id"))
 
 
+@pytest.mark.slow
 def test_rates_are_exact(planted):
     counts = read(planted, "truth").groupby(["split", "kind"]).size()
     assert counts["train"].to_dict() == {"exact_duplicate": 60, "near_duplicate": 30}
@@ -182,6 +189,7 @@ def test_rates_are_exact(planted):
         "exact_duplicate": 12, "near_duplicate": 6, "exact_leak": 15, "near_leak": 9, "group_leak": 30}
 
 
+@pytest.mark.slow
 def test_the_truth_lists_exactly_the_equal_rows(planted, rows):
     truth = read(planted, "truth")
     assert rows["id"].is_unique
@@ -195,6 +203,7 @@ def test_the_truth_lists_exactly_the_equal_rows(planted, rows):
     assert stats.kstest(truth.loc[truth["split"] == "train", "row"] / 1500, "uniform").pvalue > SIGNIFICANCE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "similarity"), [("near_duplicate", 0.9), ("near_leak", 0.85)])
 def test_near_copies_have_the_stated_similarity(planted, rows, kind, similarity):
     copies, sources = pairs(rows, read(planted, "truth"), kind)
@@ -203,6 +212,7 @@ def test_near_copies_have_the_stated_similarity(planted, rows, kind, similarity)
     assert copies["label"].equals(sources["label"])
 
 
+@pytest.mark.slow
 def test_only_leaks_share_a_group_with_train(planted, rows):
     truth = read(planted, "truth")
     others = rows.drop("train")
@@ -213,6 +223,7 @@ def test_only_leaks_share_a_group_with_train(planted, rows):
     assert (copies["text"] != sources["text"]).all()
 
 
+@pytest.mark.slow
 def test_a_near_copy_with_nothing_to_change_is_listed_as_exact(tmp_path):
     out = generated(tmp_path, "{rows: 400, columns: {id: id, x: {type: float, missing: 0.5}}, duplicates: {near: 0.8}}")
     table, truth = read(out), read(out, "truth")
@@ -243,6 +254,7 @@ def test_measure_finds_what_was_planted(planted):
 # Parts and files
 
 
+@pytest.mark.slow
 def test_parts_threads_and_processes_do_not_change_the_rows(planted, tmp_path):
     schema = planted / ".truth/_schema.yaml"
     run(schema, "--out", tmp_path / "together", "--parts", 7, "--threads", 3)
@@ -255,6 +267,7 @@ def test_parts_threads_and_processes_do_not_change_the_rows(planted, tmp_path):
         assert set(read(folder, "truth").itertuples(False)) == set(read(planted, "truth").itertuples(False))
 
 
+@pytest.mark.slow
 def test_a_column_depends_on_the_seed_but_not_on_its_neighbours():
     def column(others, **options):
         return quorum_data.generate({"columns": others | {"x": "float"}}, rows=40_000, **options)["data"]["x"]
@@ -265,6 +278,7 @@ def test_a_column_depends_on_the_seed_but_not_on_its_neighbours():
     assert not first.isin(column({}, seed=1)).any()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("format", "reader"), {
     "csv": lambda path: pd.read_csv(path, engine="python", converters={"x": lambda cell: float(cell or "nan")}),
     "jsonl": lambda path: pd.DataFrame(map(json.loads, path.read_bytes().splitlines())),
@@ -281,6 +295,7 @@ def test_formats_hold_the_same_cells(tmp_path, format, reader):
     pd.testing.assert_frame_equal(reader(path), read(parquet), check_exact=True)
 
 
+@pytest.mark.slow
 def test_a_stopped_run_leaves_nothing(tmp_path):
     schema = save(tmp_path, "{rows: 20_000_000, columns: {x: float}}")
     arguments = [quorum_binary(), "generate", schema, "--out", tmp_path / "out", "--progress", "--threads", "1"]
@@ -291,6 +306,7 @@ def test_a_stopped_run_leaves_nothing(tmp_path):
     assert list(tmp_path.iterdir()) == [schema]
 
 
+@pytest.mark.slow
 def test_a_part_of_a_huge_dataset_needs_no_other(tmp_path):
     out = generated(tmp_path, "{rows: {train: 1e12, test: 1e7}, columns: {id: id, x: float}, leaks: {exact: 0.5}}",
                     "--parts", 50_000, "--part", 49_999, "--only", "test")
@@ -331,6 +347,7 @@ def imitation(original):
     return read(original[1].with_name("out"))
 
 
+@pytest.mark.slow
 def test_an_imitation_has_the_types_ranges_and_distributions(original, imitation):
     frame = original[0]
     assert imitation.shape == frame.shape
@@ -348,6 +365,7 @@ def test_an_imitation_has_the_types_ranges_and_distributions(original, imitation
     assert not imitation["email"].isin(frame["email"]).any()
 
 
+@pytest.mark.slow
 def test_an_imitation_has_the_dependence(original, imitation):
     frame = original[0]
     numbers = ["height", "weight", "income", "stars"]
@@ -359,6 +377,7 @@ def test_an_imitation_has_the_dependence(original, imitation):
         assert ours["income"].mean() == pytest.approx(theirs["income"].mean(), abs=1.5)
 
 
+@pytest.mark.slow
 def test_the_printed_schema_generates_the_same_rows_and_can_be_edited(original, imitation, tmp_path):
     text = run("--like", original[1], "--print-schema").stdout
     assert read(generated(tmp_path, text)).equals(imitation)
@@ -371,6 +390,7 @@ def test_the_printed_schema_generates_the_same_rows_and_can_be_edited(original, 
     assert fits(train["text"].str.split().explode(), {"rot": 3, "grün": 1})
 
 
+@pytest.mark.slow
 def test_awkward_frames_can_be_imitated():
     frame = pl.DataFrame({
         "empty": pl.Series([None] * 40, dtype=pl.String), "constant": [1.5] * 40, "nested": [[1, 2]] * 40,
@@ -394,6 +414,7 @@ def test_awkward_frames_can_be_imitated():
 # Errors and examples
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("column", "rest", "message"), [
     ("{type: flaot}", "", "line 3: columns.x.type: unknown type 'flaot'; did you mean 'float'?"),
     ("{type: float, mising: 0.1}", "", "columns.x.mising: unknown setting 'mising'; did you mean 'missing'?"),
@@ -421,6 +442,7 @@ def test_a_bad_schema_is_refused_by_field(tmp_path, column, rest, message):
     assert list(tmp_path.iterdir()) == [schema]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "message"), [
     (["--duplicates", "2"], "--duplicates: expected a number from 0 to 1"),
     (["--rows", "train=5,../up=5"], "--rows: a split cannot be called '../up'"),
@@ -434,6 +456,7 @@ def test_bad_options_are_refused(tmp_path, options, message):
     assert message in run(schema, "--out", tmp_path, *options, expect=2).stderr
 
 
+@pytest.mark.slow
 def test_the_schemas_of_the_manual_and_the_benchmarks_are_valid(tmp_path):
     manual = (REPOSITORY / "docs/reference/scale/generate.md").read_text()
     examples = re.findall(r"```yaml\n(.*?)```", manual, flags=re.DOTALL)

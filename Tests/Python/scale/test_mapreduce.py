@@ -64,6 +64,7 @@ def test_a_report_without_rounds_equals_that_of_the_rounds(tmp_path, has_split_c
     assert_same_report(json.loads(direct.stdout), job.finish().report())
 
 
+@pytest.mark.slow
 def test_a_report_without_rounds_needs_every_row(job, tmp_path):
     inputs = [f"--input={tmp_path}/{split}-000.parquet" for split in ("train", "test")]
     assert "one part for each split" in mapreduce("report", "--plan", job.plan, *inputs, expect=(2,)).stderr
@@ -86,6 +87,7 @@ def test_the_shell_loop_of_the_manual_gives_the_report_of_one_machine(tmp_path, 
     assert [check["verdict"] for check in report["checks"]] == ["warn", "fail"]
 
 
+@pytest.mark.slow
 def test_retries_and_merging_in_a_tree_change_nothing(job, files):
     while job.header["step"] != "done":
         first, *others = job.run_tasks()
@@ -105,6 +107,7 @@ def test_a_missing_summary_stops_the_merge(job):
     assert "the job is not done" in mapreduce("report", "--plan", job.plan, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_missing_damaged_and_foreign_records_stop_a_reduce_task(job, files, tmp_path):
     advance_to(job, "reduce")
     channels = job.header["channels"]
@@ -128,6 +131,7 @@ def test_missing_damaged_and_foreign_records_stop_a_reduce_task(job, files, tmp_
     mapreduce(*task)
 
 
+@pytest.mark.slow
 def test_usage_errors_name_the_remedy_and_overwrite_no_data(job, files, tmp_path):
     data = tmp_path / "train-000.parquet"
     before = data.read_bytes()

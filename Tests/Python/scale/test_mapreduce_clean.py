@@ -47,6 +47,7 @@ def reviews(rng):
     return table.iloc[rng.permutation(len(table))].assign(id=range(len(table)))
 
 
+@pytest.mark.slow
 def test_related_rows_are_dropped_or_moved(tmp_path):
     table = reviews(numpy.random.default_rng(1))
     splits = {"train": table[:200], "validation": table[200:310].assign(note="extra"), "test": table[310:]}

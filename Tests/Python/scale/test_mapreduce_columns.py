@@ -98,6 +98,7 @@ def test_a_continuous_label_is_ranked_across_buckets(tmp_path):
     assert sum(sizes["drift.columns.numbers"].values()) < 10 * len(both)
 
 
+@pytest.mark.slow
 def test_row_order_is_that_of_the_files_when_parts_interleave(tmp_path):
     table = pandas.DataFrame({"label": [None if row % 11 == 0 else f"class {row // 7 % 30}" for row in range(400)]})
     options = ["--label", "label", "--checks", "leakage.order"]
@@ -109,6 +110,7 @@ def test_row_order_is_that_of_the_files_when_parts_interleave(tmp_path):
     assert expected[0]["verdict"] == "warn"
 
 
+@pytest.mark.slow
 def test_a_protected_column_with_too_many_groups_is_named(tmp_path):
     table = pandas.DataFrame({"label": [0, 1] * 5001, "person": range(10_002), "sex": ["f", "m"] * 5001})
     arguments = [*write_parts(tmp_path, {"train": table}, parts=1), "--label", "label", "--checks", "bias.label_rate"]

@@ -2,6 +2,7 @@
 
 import numpy
 import pandas
+import pytest
 
 from support.mapreduce import measure_both_ways
 
@@ -30,6 +31,7 @@ def test_only_texts_that_may_match_are_sent(tmp_path):
     assert sent(job, "ngram.texts.0") < size / 10 and sent(job, "profiles.texts.0.text") < size / 10
 
 
+@pytest.mark.slow
 def test_samples_and_sorted_numbers_share_a_pass(tmp_path):
     numbers = numpy.random.default_rng(3).normal(size=(300, 2))
     table = pandas.DataFrame({"id": range(300), "size": numbers[:, 0].round(1), "label": numbers[:, 1] > 0})

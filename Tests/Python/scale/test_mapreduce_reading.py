@@ -60,12 +60,14 @@ def test_typed_columns_get_their_roles_in_two_passes(tmp_path):
     assert steps == ["map", "map", "map"]
 
 
+@pytest.mark.slow
 def test_no_third_pass_is_made_if_no_cell_is_rewritten(tmp_path):
     files = write_parts(tmp_path, {"train": reviews(150), "test": reviews(60, start=150)}, parts=2)
     report, steps = both_ways(tmp_path, *files, "--checks", "none")
     assert report["reading"]["rewritten"] == {} and steps == ["map", "map"]
 
 
+@pytest.mark.slow
 def test_identifiers_are_distinct_across_parts(tmp_path):
     generator = random.Random(1)
     rows = 2400
@@ -81,6 +83,7 @@ def test_identifiers_are_distinct_across_parts(tmp_path):
     assert report["settings"]["compared_columns"] == ["size", "restarts", "key"]
 
 
+@pytest.mark.slow
 def test_one_part_decides_how_all_are_read(tmp_path):
     def table(rows, evidence):
         """Only the last row has the evidence."""
@@ -102,6 +105,7 @@ def test_one_part_decides_how_all_are_read(tmp_path):
     assert any("'height' holds numbers except for 'tall'" in note for note in job.report()["notes"])
 
 
+@pytest.mark.slow
 def test_keys_and_types_are_reconciled(tmp_path):
     def chat(number):
         return [{"role": "user", "content": f"question {number}"}, {"role": "assistant", "content": "answer"}]
@@ -119,6 +123,7 @@ def test_keys_and_types_are_reconciled(tmp_path):
     assert report["checks"][0]["verdict"] == "fail"
 
 
+@pytest.mark.slow
 def test_partition_folders_can_divide_the_rows(tmp_path):
     for number, split in enumerate(["train", "Train", "test"]):
         (tmp_path / f"data/usage={split}").mkdir(parents=True)
@@ -127,6 +132,7 @@ def test_partition_folders_can_divide_the_rows(tmp_path):
     assert [(split["split"], split["rows"]) for split in report["inputs"]] == [("train", 79), ("test", 38)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("numbered", [True, False])
 def test_origins_order_and_name_the_rows(tmp_path, numbered):
     table = reviews(90).assign(split=["train", "train", "test"] * 30)
@@ -143,6 +149,7 @@ def test_origins_order_and_name_the_rows(tmp_path, numbered):
     assert report["checks"][0]["examples"]
 
 
+@pytest.mark.slow
 def test_shuffled_rows_keep_their_order_unless_some_are_missing(tmp_path):
     table = reviews(60)[["author", "sex"]]
     table.to_parquet(tmp_path / "data.parquet")
@@ -165,6 +172,7 @@ def failure(job):
     return message
 
 
+@pytest.mark.slow
 def test_a_bad_time_is_named_by_its_file_and_row(tmp_path):
     def part(file, rows, times):
         return pandas.DataFrame({"t": times, "__quorum_file": file, "__quorum_row": rows})
@@ -173,11 +181,13 @@ def test_a_bad_time_is_named_by_its_file_and_row(tmp_path):
     assert "s3://b/1.parquet: row 70: 'soon' in column 't'" in failure(supplied(tmp_path, parts, "--time", "t"))
 
 
+@pytest.mark.slow
 def test_parts_must_have_the_same_columns(tmp_path):
     job = supplied(tmp_path, [reviews(3), reviews(3).drop(columns="sex")])
     assert "part 1 (data): there is no column 'sex', which part 0 (data) has" in failure(job)
 
 
+@pytest.mark.slow
 def test_a_part_must_not_change(tmp_path):
     job = supplied(tmp_path, [reviews(30)])
     mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
@@ -187,6 +197,7 @@ def test_a_part_must_not_change(tmp_path):
     assert "part 0 (data): " in failure(job)
 
 
+@pytest.mark.slow
 def test_votes_are_recognised_but_not_measured(tmp_path):
     votes = pandas.DataFrame({"task": [1, 2, 3] * 2, "worker": list("aaabbb"), "label": list("xyxxyy")})
     votes["text"] = [f"this is the text of task number {task}" for task in votes["task"]]

@@ -26,6 +26,7 @@ fail_on: [fail, new]
 """
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", [".csv", ".parquet"])
 def test_settings_in_parts(tmp_path, suffix):
     train, test = orders(1, 400), orders(2, 100, 390)

@@ -36,6 +36,7 @@ def test_a_folder_gives_the_report_of_one_machine_in_one_series_of_rounds(tmp_pa
     run(shops, *FEW, "--compare", tmp_path / "baseline.json", "--fail-on", "new", expect=(0,))
 
 
+@pytest.mark.slow
 def test_renames_joins_and_the_settings_of_each_subset_apply(tmp_path):
     arguments = ["--settings", write_edited_shops(tmp_path / "shops"), *FEW]
     report = Job(tmp_path / "job").start(*arguments).finish().report()
@@ -43,6 +44,7 @@ def test_renames_joins_and_the_settings_of_each_subset_apply(tmp_path):
     assert [own["verdict"] for own in report["subsets"].values()] == ["fail", "pass", "fail"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("subset", ["grocer", "*er*"])
 def test_subsets_are_chosen_by_name_or_glob(tmp_path, subset):
     arguments = [write_shops(tmp_path / "shops"), "--checks", "duplicates.exact", "--subset", subset]
@@ -51,6 +53,7 @@ def test_subsets_are_chosen_by_name_or_glob(tmp_path, subset):
     assert list(report.get("subsets", [])) == ([] if subset == "grocer" else ["bakery", "grocer"])
 
 
+@pytest.mark.slow
 def test_a_doubtful_reading_has_its_proposal_and_example(tmp_path):
     folder = write_doubtful(tmp_path / "desk")
     report = Job(tmp_path / "job").start(folder, *FEW).finish().report()
@@ -58,6 +61,7 @@ def test_a_doubtful_reading_has_its_proposal_and_example(tmp_path):
     assert report["doubts"] and report["example"]["file"] == "train.csv"
 
 
+@pytest.mark.slow
 def test_the_job_goes_on_after_a_subset_that_cannot_be_read(tmp_path):
     shops = write_shops(tmp_path / "shops")
     (shops / "bakery/test.csv").write_text("")
@@ -73,12 +77,14 @@ def test_the_job_goes_on_after_a_subset_that_cannot_be_read(tmp_path):
     assert list(report["subsets"]) == ["grocer"]
 
 
+@pytest.mark.slow
 def test_an_input_column_that_no_subset_has_is_an_error(tmp_path):
     shops = write_shops(tmp_path / "shops")
     job = Job(tmp_path / "job").start(shops, "--input", "text", "--input", "titel", "--checks", "none").finish()
     assert "no column 'titel' in any subset" in mapreduce("report", "--plan", job.plan, expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_an_engine_names_the_subset_of_its_parts(tmp_path):
     shops = write_shops(tmp_path / "shops")
     settings = tmp_path / "quorum.yaml"
@@ -98,6 +104,7 @@ def test_an_engine_names_the_subset_of_its_parts(tmp_path):
     assert "55" in mapreduce("report", "--plan", one.plan, inputs[0], expect=(1,)).stdout
 
 
+@pytest.mark.slow
 def test_the_records_of_an_earlier_subset_do_not_stand_in_for_lost_ones(tmp_path):
     job = Job(tmp_path / "job").start(write_shops(tmp_path / "shops"), "--checks", "duplicates.exact")
     while (job.header["subset"], job.header["step"]) != ("florist", "reduce"):
@@ -111,6 +118,7 @@ def test_the_records_of_an_earlier_subset_do_not_stand_in_for_lost_ones(tmp_path
     assert json.loads(task.stdout)["error"]["code"] == "missing_records"
 
 
+@pytest.mark.slow
 def test_what_a_job_cannot_do_is_refused_before_it_starts(tmp_path):
     shops = write_shops(tmp_path / "shops")
     settings = tmp_path / "quorum.yaml"

@@ -34,6 +34,7 @@ def test_reserved_tasks_go_to_their_people_first_and_to_nobody_else(team, basis)
     assert (done["state"], done["tasks"]["settled"], done["people"][0]["answers"]) == ("done", 2, 2)
 
 
+@pytest.mark.slow
 def test_later_tasks_are_reserved_up_to_the_number(team):
     project = Project(team)
     project.add("early", 2)
@@ -43,6 +44,7 @@ def test_later_tasks_are_reserved_up_to_the_number(team):
     assert project.work("ann") == [*texts("early", 2), "late 0"]
 
 
+@pytest.mark.slow
 def test_a_later_upload_is_reserved(team):
     project = Project(team)
     project.allocate("ann", basis="group", value="letter.txt")
@@ -51,6 +53,7 @@ def test_a_later_upload_is_reserved(team):
     assert len(project.work("ann")) == 1
 
 
+@pytest.mark.slow
 def test_a_task_opens_to_others_once_its_people_cannot_reach_the_quorum(team):
     project = Project(team, policy="2/3")
     project.add("t", 20)
@@ -65,6 +68,7 @@ def test_a_task_opens_to_others_once_its_people_cannot_reach_the_quorum(team):
     assert project.work("cem") == texts("t", 2, 20)
 
 
+@pytest.mark.slow
 def test_a_task_opens_to_others_once_its_last_person_has_viewed_its_answers(team):
     project = Project(team, policy="2/3")
     project.call("PUT", f"members/{project.ids['ben']}", {"role": "reviewer"}, "application/json", {"If-Match": "*"})
@@ -76,6 +80,7 @@ def test_a_task_opens_to_others_once_its_last_person_has_viewed_its_answers(team
     assert project.work("cem") == ["t 0"]
 
 
+@pytest.mark.slow
 def test_the_list_of_projects_counts_what_serving_gives(team):
     project = Project(team)
     project.add("t", 5)
@@ -93,6 +98,7 @@ def test_the_list_of_projects_counts_what_serving_gives(team):
     assert pending("ben") == ("ready", 2)
 
 
+@pytest.mark.slow
 def test_the_rest_returns_when_the_quota_is_filled(team):
     project = Project(team)
     project.add("t", 6)
@@ -104,6 +110,7 @@ def test_the_rest_returns_when_the_quota_is_filled(team):
     assert project.work("cem") == texts("t", 4, 6)
 
 
+@pytest.mark.slow
 def test_tasks_return_at_the_due_time_and_can_be_reserved_again(team):
     project = Project(team)
     project.add("t", 3)
@@ -116,6 +123,7 @@ def test_tasks_return_at_the_due_time_and_can_be_reserved_again(team):
     assert project.work("ben") == []
 
 
+@pytest.mark.slow
 def test_tasks_are_in_the_pool_while_their_person_is_paused_or_the_allocation_is_ended(team):
     project = Project(team)
     project.add("t", 4)
@@ -127,6 +135,7 @@ def test_tasks_are_in_the_pool_while_their_person_is_paused_or_the_allocation_is
         assert project.work("ben") == []
 
 
+@pytest.mark.slow
 def test_a_required_skill_holds_even_for_gold_and_when_nobody_has_it(team):
     project = Project(team, policy="2/3", gold={"rate": 1, "feedback": False, "min_answers": 10})
     project.add("arabic", 2, language="ar")
@@ -154,6 +163,7 @@ def test_erasing_a_speaker_removes_their_name_from_allocations(team):
     assert project.call("GET", "activity")["people"] == []
 
 
+@pytest.mark.slow
 def test_invalid_terms_are_refused_with_their_field(team):
     project = Project(team)
     for terms, field in [
@@ -171,6 +181,7 @@ def test_invalid_terms_are_refused_with_their_field(team):
     assert project.call("GET", "allocations")["allocations"] == []
 
 
+@pytest.mark.slow
 def test_a_lead_gives_a_skill_reserves_tasks_for_it_and_ends_that(sqlite_team, new_page):
     project = Project(sqlite_team)
     project.add("arabic", 3, language="ar")

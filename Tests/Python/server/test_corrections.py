@@ -83,6 +83,7 @@ def test_corrections_stack_and_are_undone_newest_first(team, settle):
     assert [each["undone_by"] for each in history(team.sam, task)["decisions"][-3:]] == ["lead", "lead", "sam"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settle", [by_expert, by_group])
 def test_a_decision_cannot_be_undone_from_under_a_correction(team, settle):
     project = team.project()
@@ -97,6 +98,7 @@ def test_a_decision_cannot_be_undone_from_under_a_correction(team, settle):
     assert project.label(task) is None
 
 
+@pytest.mark.slow
 def test_a_correction_outlives_its_acceptance_but_does_not_bring_it_back(team):
     project = team.project()
     acceptance = by_prediction(project)
@@ -107,6 +109,7 @@ def test_a_correction_outlives_its_acceptance_but_does_not_bring_it_back(team):
     assert undo(team.rae, correction) == "open"
 
 
+@pytest.mark.slow
 def test_undo_restores_a_label_that_todays_quorum_would_not_give(team):
     project = team.project()
     by_quorum(project)
@@ -118,6 +121,7 @@ def test_undo_restores_a_label_that_todays_quorum_would_not_give(team):
     assert project.label(task) == ("a", "quorum")
 
 
+@pytest.mark.slow
 def test_what_cannot_be_corrected_is_refused(team):
     project = team.project()
     project.import_answers({"settled": "aa", "contested": "ab"})
@@ -184,6 +188,7 @@ def test_erasing_a_source_takes_its_corrections_and_spot_checks(team):
     assert project.call("GET", "/spot-checks")["total"] is None
 
 
+@pytest.mark.slow
 def test_undoing_a_correction_refreshes_the_quality_figures(team):
     project = team.project()
     project.import_answers({"one": "aa", "two": "bb"})

@@ -34,6 +34,7 @@ def answer_all(client, project: int, label: str) -> None:
         client.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": label})
 
 
+@pytest.mark.slow
 def test_cleaning_can_keep_the_test_split_and_names_no_path_of_the_server(site):
     check = DataCheck(site.lead, {"train [1].csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
     cleaned = check.run(keep_test=True)["outcome"]["cleaned"]
@@ -46,6 +47,7 @@ def test_cleaning_can_keep_the_test_split_and_names_no_path_of_the_server(site):
     assert [(row["file"], row["row"]) for row in leak["examples"][1]] == [("train [1].csv", 1), ("test.csv", 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("names", [("train.jsonl", "test.jsonl"), ("all.jsonl", "all.jsonl")])
 def test_embedded_pictures_are_compared_but_no_path_is_opened(site, tmp_path, names):
     def url(picture) -> str:
@@ -91,6 +93,7 @@ def test_a_corrected_file_differs_only_in_the_settled_label(site, name, write, a
     assert result(check, f"corrected/{name}") == write([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
 
 
+@pytest.mark.slow
 def test_a_corrected_file_that_is_written_anew_keeps_its_semicolons(site):
     """In a file with commas, `59,273` would be a thousand times as much."""
     content = "id;text;label;weight\n" + "".join(f"{n};{text};{label};59,273\n" for n, text, label, _ in TRAIN)
@@ -118,6 +121,7 @@ def test_people_see_the_names_of_parquet_classes_and_the_file_gets_their_numbers
     assert json.loads(corrected.schema.metadata[b"huggingface"]) == features
 
 
+@pytest.mark.slow
 def test_bad_files_and_choices_are_explained(site):
     check = DataCheck(site.lead, {"a.parquet": b"not a table"})
     for name, message in [("a.parquet", "already has a file"), ("b/c.csv", "plain name"), ("b.wav", "not a supported")]:
@@ -166,6 +170,7 @@ def run_with_settings(admin, settings, files=None, **options):
     return check, check.run(files=tables, settings_file="rules.yaml", **options)
 
 
+@pytest.mark.slow
 def test_a_settings_file_names_the_uploaded_files_and_their_rules(site):
     admin = site.lead
     settings = """
@@ -194,6 +199,7 @@ def test_paths_in_a_settings_file_reach_only_the_uploads(site, tmp_path, key):
         admin.call("DELETE", check.root)
 
 
+@pytest.mark.slow
 def test_an_archive_adds_its_tables_and_names_its_other_members(site):
     members = {"data/train/0.csv": as_csv(TRAIN), "data/test/0.csv": as_csv(TEST), "data/README.md": b"# Data"}
     check = DataCheck(site.lead, {"data.zip": zipped(members)})
@@ -211,6 +217,7 @@ def test_an_archive_adds_its_tables_and_names_its_other_members(site):
     site.lead.call("DELETE", check.root)
 
 
+@pytest.mark.slow
 def test_a_misspelt_label_is_shown_as_the_file_has_it(site):
     check = DataCheck(site.lead, {"train.csv": as_csv([*TRAIN, ["32", "One more row to label", "Yes", ""]])})
     check.run()
@@ -219,6 +226,7 @@ def test_a_misspelt_label_is_shown_as_the_file_has_it(site):
     site.lead.call("DELETE", check.root)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extension", ["csv", "jsonl", "parquet"])
 def test_cleaning_unifies_labels_and_drops_empty_texts_but_not_in_a_kept_split(site, extension):
     def encode(rows) -> bytes:
@@ -243,6 +251,7 @@ def test_cleaning_unifies_labels_and_drops_empty_texts_but_not_in_a_kept_split(s
         f"train.{extension},0,No,no"]
 
 
+@pytest.mark.slow
 def test_a_row_with_other_inputs_is_kept_without_its_text(site):
     rows = [f"{20 + n},{n * 37 % 101},{row[1] if n else ''},{row[2]}\n" for n, row in enumerate(TRAIN[:30])]
     check = DataCheck(site.lead, {"train.csv": "".join(["age,income,comment,label\n", *rows]).encode()})
@@ -272,6 +281,7 @@ def essence(report: dict) -> tuple:
     return inputs, roles, [(each["id"], each["severity"], each.get("subsets")) for each in report["problems"]]
 
 
+@pytest.mark.slow
 def test_subsets_are_checked_cleaned_and_accepted_each_by_itself(site, upload, tmp_path):
     check = upload(SHOPS)
     cleaned = check.run_as_folder()["outcome"]["cleaned"]
@@ -292,6 +302,7 @@ def test_subsets_are_checked_cleaned_and_accepted_each_by_itself(site, upload, t
     assert essence(measured_with_download(check, SHOPS, tmp_path)) == essence(check.report())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("top", ["seeds/", ""])
 def test_a_doubtful_reading_is_not_cleaned_until_it_is_confirmed(upload, tmp_path, top):
     members = {name.replace("seeds/", top): content for name, content in SEEDS.items()}
@@ -306,6 +317,7 @@ def test_a_doubtful_reading_is_not_cleaned_until_it_is_confirmed(upload, tmp_pat
     assert essence(measured_with_download(check, members, tmp_path)) == essence(report)
 
 
+@pytest.mark.slow
 def test_chosen_roles_replace_those_of_an_uploaded_description(upload, tmp_path):
     rows = "".join(f"{sentence(n)},{sentence(500 + n)},{n % 2},{n % 3}\n" for n in range(60))
     members = {"qa/all.csv": f"ask,reply,good,tone\n{rows}".encode()}
@@ -316,6 +328,7 @@ def test_chosen_roles_replace_those_of_an_uploaded_description(upload, tmp_path)
     assert essence(own) == essence(check.report())
 
 
+@pytest.mark.slow
 def test_a_reference_is_not_taken_for_data_and_a_later_archive_can_repeat_names(upload):
     check = upload({"de/train.csv": table(range(30)), "de/test.csv": table(range(30, 40))})
     check.add("fr.zip", zipped({"fr/train.csv": table(range(40, 70)), "fr/test.csv": table(range(70, 80))}))
@@ -327,6 +340,7 @@ def test_a_reference_is_not_taken_for_data_and_a_later_archive_can_repeat_names(
     assert [each["subsets"] for each in report["problems"] if each["severity"] == "fail"] == [["de"]]
 
 
+@pytest.mark.slow
 def test_a_folder_keeps_its_card_and_files_that_are_not_named_like_tables(upload):
     def tagged(numbers) -> bytes:
         return "".join(sentence(n).replace(" ", "\tO\n") + "\tB-LOC\n\n" for n in numbers).encode()
@@ -340,12 +354,14 @@ def test_a_folder_keeps_its_card_and_files_that_are_not_named_like_tables(upload
     assert [(each["split"], each["rows"]) for each in check.report()["inputs"]] == [("train", 30), ("test", 10)]
 
 
+@pytest.mark.slow
 def test_the_files_outside_named_subsets_can_be_opened_too(upload):
     check = upload(SHOPS)
     description = "train: shops/de/train.csv\nsubsets: {fr: {train: shops/fr/test.csv}}\n"
     assert check.run_as_folder(description=description, subset="default")["outcome"]["cleaned"]["rows"] == {"train": 60}
 
 
+@pytest.mark.slow
 def test_labels_are_corrected_in_the_files_of_one_subset(site, upload):
     check = upload({"clean/de/train.csv": as_csv(TRAIN), "clean/fr/train.csv": as_csv(TEST[2:])})
     assert check.run_as_folder(description='data: "clean/{subset}/{split}.csv"', subset="de")["outcome"]["doubted_rows"]
@@ -355,6 +371,7 @@ def test_labels_are_corrected_in_the_files_of_one_subset(site, upload):
     assert result(check, corrected["files"][0]) == as_csv([*TRAIN[:31], ["31", TRAIN[31][1], "yes", ""]])
 
 
+@pytest.mark.slow
 def test_a_mistake_in_a_description_names_its_line(upload):
     check = upload(SHOPS)
     for text, message in [
@@ -367,6 +384,7 @@ def test_a_mistake_in_a_description_names_its_line(upload):
         check.run_as_folder(description="version: 2", files=[{"name": "de-train.csv", "split": "train"}])
 
 
+@pytest.mark.slow
 def test_a_description_or_a_card_reaches_only_the_uploads(upload, tmp_path):
     (tmp_path / "secret.csv").write_bytes(table(range(40)))
     secret = str(tmp_path / "secret.csv")

@@ -21,6 +21,7 @@ def swell_log(site):
     return log
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("stops", [True, False])
 def test_a_swollen_write_ahead_log_shrinks(tmp_path, stops):
     with deployment(tmp_path, "sqlite") as site:
@@ -43,6 +44,7 @@ def test_a_swollen_write_ahead_log_shrinks(tmp_path, stops):
         assert site.sql(f"SELECT 1 FROM ballast WHERE LENGTH(bytes) = {80 * MIB}")
 
 
+@pytest.mark.slow
 def test_a_large_import_refreshes_the_statistics_of_postgresql(tmp_path):
     with deployment(tmp_path, "postgres") as site:
         site.sql("ALTER TABLE task SET (autovacuum_enabled = false)")
@@ -54,6 +56,7 @@ def test_a_large_import_refreshes_the_statistics_of_postgresql(tmp_path):
         assert site.sql(known)
 
 
+@pytest.mark.slow
 def test_postgresql_serves_a_task_without_reading_every_chunk(tmp_path):
     with deployment(tmp_path, "postgres") as site:
         def scanned_chunks():

@@ -37,6 +37,7 @@ def test_expired_audio_is_neither_served_as_gold_nor_spot_checked(crew):
     assert project.take("cy")["task"]["id"] > others[-1]["id"]
 
 
+@pytest.mark.slow
 def test_gold_with_a_retired_label_waits_until_the_label_is_back(crew):
     project = crew.texts(3, gold=STRICT_GOLD)
     project.load("gold", [{"id": 0, "label": "fox"}])
@@ -53,6 +54,7 @@ def test_gold_with_a_retired_label_waits_until_the_label_is_back(crew):
         project.take("ann")
 
 
+@pytest.mark.slow
 def test_a_retired_label_is_neither_suggested_nor_accepted(crew):
     project = crew.texts(2, columns=PREDICTED, dispatch={"prefill": True})
     project.load("items", [{"id": 2, "text": "Text 2"} | PREDICTED | {"prediction": "cat"}])
@@ -62,6 +64,7 @@ def test_a_retired_label_is_neither_suggested_nor_accepted(crew):
     assert [(task["consensus"] or {}).get("label") for task in project.tasks()] == [None, None, "cat"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("terms", ["skill", "people"])
 def test_a_task_that_was_given_up_is_not_taken_back_past_an_allocation(crew, terms):
     project = crew.texts(1)
@@ -75,6 +78,7 @@ def test_a_task_that_was_given_up_is_not_taken_back_past_an_allocation(crew, ter
         project.renew("bob", skipped)
 
 
+@pytest.mark.slow
 def test_a_held_task_is_lost_with_a_required_skill_but_not_to_an_allocation(crew):
     project = crew.texts(1)
     first, second = project.take("ann"), project.take("bob")
@@ -87,6 +91,7 @@ def test_a_held_task_is_lost_with_a_required_skill_but_not_to_an_allocation(crew
     assert project.uncounted(second) == [("dog", "late")]
 
 
+@pytest.mark.slow
 def test_a_second_required_skill_takes_over_when_the_first_ends(crew):
     project = crew.texts(1)
     first = project.call("lead", "POST", "/allocations", ONLY_WITH_SKILL)
@@ -97,6 +102,7 @@ def test_a_second_required_skill_takes_over_when_the_first_ends(crew):
     assert project.take("bob") is not None
 
 
+@pytest.mark.slow
 def test_new_tasks_that_their_people_may_not_answer_go_to_others(crew):
     project = crew.texts(2, columns=PREDICTED)
     project.call("lead", "POST", "/allocations", {"people": [crew.ids["rae"]]})
@@ -109,6 +115,7 @@ def test_new_tasks_that_their_people_may_not_answer_go_to_others(crew):
     assert project.take("rae")["task"]["chunk"]["text"] == "Text 2"
 
 
+@pytest.mark.slow
 def test_new_tasks_that_nobody_may_answer_are_stuck(crew):
     project = crew.texts(2)
     assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == 0
@@ -116,6 +123,7 @@ def test_new_tasks_that_nobody_may_answer_are_stuck(crew):
     assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", ["1/1", "2/3"])
 @pytest.mark.parametrize("has_left", [False, True])
 def test_an_expired_lease_hides_no_stuck_task(crew, policy, has_left):
@@ -130,6 +138,7 @@ def test_an_expired_lease_hides_no_stuck_task(crew, policy, has_left):
     assert project.call("lead", "GET", "/timeline")["stuck_tasks"] == int(has_left)
 
 
+@pytest.mark.slow
 def test_a_paused_reviewer_gets_no_spot_checks(crew):
     project = crew.texts(1, "1/1")
     project.answer("ann", "cat")
@@ -140,6 +149,7 @@ def test_a_paused_reviewer_gets_no_spot_checks(crew):
     assert len(project.call("lead", "POST", "/spot-checks/leases", {})["checks"]) == 1
 
 
+@pytest.mark.slow
 def test_an_answer_moves_with_its_task_to_another_allocation_and_can_be_withdrawn(crew):
     project = crew.texts(1)
     project.call("lead", "PUT", f"/members/{crew.ids['ann']}/skills", {"skills": ["law"]})

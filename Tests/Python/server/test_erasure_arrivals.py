@@ -76,6 +76,7 @@ def test_nothing_of_a_speaker_is_left_however_it_arrived(service):
     service.assert_erased(f"{NAME}|{WORDS}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", [SPEECH, TURNS], ids=["transcript", "turns"])
 def test_a_speaker_is_erased_from_a_task_with_several_voices(service, settings):
     root = service.project(f"Shared {settings['kind']}", **settings)
@@ -86,6 +87,7 @@ def test_a_speaker_is_erased_from_a_task_with_several_voices(service, settings):
     service.assert_erased(f"{NAME}|{WORDS}")
 
 
+@pytest.mark.slow
 def test_an_erasure_reaches_captions_that_were_uploaded_just_before(service):
     root = service.project("Hurried")
     service.call("POST", f"{root}/sources", CAPTIONS, filename="fresh.vtt")
@@ -115,6 +117,7 @@ def test_retention_deletes_the_files_in_fields_and_keeps_the_labels(service):
         service.quorum("media", "verify")
 
 
+@pytest.mark.slow
 def test_an_upgraded_project_keeps_those_files_until_a_manager_confirms(service):
     root, witness = settled_pictures(service, "Upgraded", 5), settled_pictures(service, "New", 6)
     service.sql("UPDATE project SET spares_field_files = 1 WHERE name = 'Upgraded'")

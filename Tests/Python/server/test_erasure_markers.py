@@ -271,6 +271,7 @@ def write_everywhere(service: Deployment, model_url: str, webhook_url: str) -> l
     return [talks, notes, pairs, ratings, call]
 
 
+@pytest.mark.slow_variants("postgres")
 def test_no_marker_outlives_its_erasure(service):
     declared = inventory()
     with ModelServer(lambda _: (400, {"error": {"message": f"{SPEAKER}?"}})) as model, Receiver() as receiver:

@@ -110,6 +110,7 @@ def test_what_one_server_takes_another_tells(tmp_path, database):
                 other.__exit__()
 
 
+@pytest.mark.slow
 def test_a_job_that_begins_and_ends_between_two_looks_is_told(site):
     site.add_annotator("liv")
     project = site.create_project("Quick", kind="classification", labels=["glad", "sad"], policy="1/1")
@@ -128,6 +129,7 @@ def test_a_job_that_begins_and_ends_between_two_looks_is_told(site):
     assert told["data"]["newest"] == job["id"]
 
 
+@pytest.mark.slow
 def test_a_stream_ends_when_its_project_is_deleted(site):
     project = site.create_project("Doomed")["id"]
     with Listener(site.lead, project) as listener:
@@ -167,6 +169,7 @@ def watching(site, new_page, name: str, annotator: str):
     return project, page
 
 
+@pytest.mark.slow
 def test_a_page_changes_by_itself_when_somebody_answers(site, new_page):
     project, page = watching(site, new_page, "Watched", "ines")
     looks = []
@@ -218,6 +221,7 @@ def test_a_page_sees_what_happens_while_it_looks(site, new_page):
     wait_for(shows_the_answer, "the page to refresh")
 
 
+@pytest.mark.slow
 def test_closed_event_streams_do_not_count_towards_the_limit(site):
     project = site.create_project("Quiet")["id"]
     # A user may have 20 streams. Nothing changes in the project, so no failed write shows that a client has gone.

@@ -24,10 +24,12 @@ def test_markdown_that_would_grow_a_thousandfold_stays_small(crew, text):
     assert after == "<p><del>Then</del> <strong>this</strong></p>\n"
 
 
+@pytest.mark.slow
 def test_single_tildes_strike_nothing_through(crew):
     assert rendered(crew, "3~5 days, or 1~2 weeks") == ["<p>3~5 days, or 1~2 weeks</p>\n"]
 
 
+@pytest.mark.slow
 def test_large_ordinary_markdown_is_rendered(crew):
     table = "|a" * 30 + "|\n" + "|:-:" * 30 + "|\n" + ("|1" * 30 + "|\n") * 300
     prose = "- An *item* with `code` and a [link](https://example.org).\n" * 3000
@@ -35,6 +37,7 @@ def test_large_ordinary_markdown_is_rendered(crew):
     assert (first.count("<td"), second.count("<li>")) == (9000, 3000)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("paths", "questions", "message"), [(200, 1, "more than 10000 labels"), (70, 9, "4 MB")])
 def test_deep_trees_are_refused(crew, paths, questions, message):
     tree = {"kind": "classification", "match": "path", "labels": [f"{n}/" + "x/" * 139 + "y" for n in range(paths)]}
@@ -43,6 +46,7 @@ def test_deep_trees_are_refused(crew, paths, questions, message):
         crew.call("ann", "POST", "/forms", {"source": json.dumps(form)})
 
 
+@pytest.mark.slow
 def test_large_answers_that_arrive_together_are_all_counted(crew):
     """Their vote is taken outside the transaction, so it may be out of date when it is done."""
     project = Project(crew, kind="span", labels=["word"], policy="3/3")

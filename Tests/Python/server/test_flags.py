@@ -60,6 +60,7 @@ def test_a_conversation_is_private_unless_an_expert_shares_a_reply(tmp_path, dat
         assert site.lead.call("GET", f"{root}/flags")["flags"] == []
 
 
+@pytest.mark.slow
 def test_a_question_goes_from_the_desk_to_the_lead_and_back(site, new_page):
     site.add_annotator("ada")
     project = site.create_project("Questions")

@@ -32,6 +32,7 @@ def test_broken_framing_is_a_bad_request(site, project, rest):
     assert no_sources(site, project)
 
 
+@pytest.mark.slow
 def test_an_upload_that_breaks_off_leaves_nothing(site, project):
     exchange(site, project, "Content-Length: 1000\r\n\r\nRIFF", answered=False)
     assert no_sources(site, project)
@@ -60,6 +61,7 @@ def resident(server: Server) -> int:
     return int(Path(f"/proc/{server.process.pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
 
 
+@pytest.mark.slow
 def test_a_thousand_idle_connections_hold_up_nobody(server):
     server, lead = server
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
@@ -86,6 +88,7 @@ def test_a_thousand_idle_connections_hold_up_nobody(server):
     resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
 
 
+@pytest.mark.slow
 def test_bodies_that_come_slowly_or_end_early_leave_nothing(server):
     server, lead = server
     project = lead.call("POST", "/api/v1/projects", {"name": "Slow", "kind": "transcription", "policy": "1/1"})["id"]
@@ -115,6 +118,7 @@ def test_bodies_that_come_slowly_or_end_early_leave_nothing(server):
     assert lead.call("GET", f"/api/v1/projects/{project}/sources")["sources"] == []
 
 
+@pytest.mark.slow
 def test_who_says_that_nothing_more_comes_is_answered(server):
     server, _ = server
     with connect(server) as connection:

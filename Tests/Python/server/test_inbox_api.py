@@ -51,6 +51,7 @@ def test_it_lists_each_kind_in_pages(team):
         project.call("GET", "/inbox?after=7")
 
 
+@pytest.mark.slow
 def test_a_task_leaves_only_the_inbox_of_the_first_of_two_reviewers(team):
     project = team.project(adjudication={"experts": 2})
     project.import_answers({"one": "ab"})
@@ -58,6 +59,7 @@ def test_a_task_leaves_only_the_inbox_of_the_first_of_two_reviewers(team):
     assert (listed(project, by=team.rae), listed(project, by=team.sam)) == ([], [("contested", "one")])
 
 
+@pytest.mark.slow
 def test_a_group_is_finished_once_its_tasks_have_labels(team):
     project = team.project()
     project.import_rows("items", [{"text": f"{STORM}{mark}"} for mark in ".!"])
@@ -69,6 +71,7 @@ def test_a_group_is_finished_once_its_tasks_have_labels(team):
     assert (listed(project), listed(project, "kind=group&settled=true")) == ([], [("group", f"{STORM}.")])
 
 
+@pytest.mark.slow
 def test_a_reviewer_who_has_read_the_list_can_still_answer_its_tasks(site_on_each_database):
     team = FormTeam(site_on_each_database, [choice("safe"), choice("kind")], policy="2/2")
     labels = team.call("lead", "GET", team.path)["form"]["questions"][0]["labels"]

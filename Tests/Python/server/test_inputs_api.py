@@ -60,6 +60,7 @@ def test_preferences_are_personal_limited_and_erased_with_the_account(site, data
     assert preference_count(site, database) == 0
 
 
+@pytest.mark.slow
 def test_tags_are_single_words_that_only_leads_change(site):
     path = f"/api/v1/projects/{site.create_project('Radio')['id']}/transcription-aids"
     ann = site.people["ann"]
@@ -83,6 +84,7 @@ def test_tags_are_single_words_that_only_leads_change(site):
             client.call("PUT", path, body, headers=headers)
 
 
+@pytest.mark.slow
 def test_only_words_of_several_settled_transcripts_are_suggested(site):
     project = site.create_project("Radio", policy="2/2", chunking={"min": 0.5, "max": 2, "pause": 0.2})
     root = f"/api/v1/projects/{project['id']}"
@@ -113,6 +115,7 @@ def test_only_words_of_several_settled_transcripts_are_suggested(site):
     assert words() == []
 
 
+@pytest.mark.slow
 def test_sides_are_recorded_as_the_client_says_it_showed_them(site):
     rows = [{"a": f"a{number}", "b": "b"} for number in range(10)]
     project = text_project(site, "Pairs", rows, kind="pairwise", policy="2/2")

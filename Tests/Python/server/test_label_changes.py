@@ -62,6 +62,7 @@ def test_a_merge_is_previewed_decides_anew_and_leaves_versions_alone(tmp_path, d
         assert not any(b"kitten" in content for content in second.values())
 
 
+@pytest.mark.slow
 def test_a_large_project_is_relabeled_in_the_background(tmp_path, database):
     with running_site(tmp_path / "data", database) as site:
         project = Project.create(site, "Large", ANIMALS)
@@ -89,6 +90,7 @@ def test_label_sets_and_spans_are_merged_without_duplicates(site):
     assert [json.loads(label) for label in spans.outcomes().values()] == [marked("cat")] * 2
 
 
+@pytest.mark.slow
 def test_a_settled_task_stays_settled_under_a_stricter_quorum(site):
     project = Project.create(site, "Stricter", ANIMALS)
     project.add_answers(one=["kitten", "kitten"])
@@ -98,6 +100,7 @@ def test_a_settled_task_stays_settled_under_a_stricter_quorum(site):
     assert project.outcomes() == {"one": "cat"}
 
 
+@pytest.mark.slow
 def test_undoing_a_correction_gives_the_earlier_label_its_present_name(site):
     project = Project.create(site, "Corrected", ANIMALS)
     project.add_answers(one=["kitten", "kitten"])
@@ -108,6 +111,7 @@ def test_undoing_a_correction_gives_the_earlier_label_its_present_name(site):
     assert project.outcomes() == {"one": "young cat"}
 
 
+@pytest.mark.slow
 def test_answers_on_their_way_and_imports_may_use_former_labels(site, tmp_path):
     project = Project.create(site, "On its way", ANIMALS, policy="1/1")
     project.add("items", [{"id": item} for item in ("a", "b", "c")])
@@ -139,6 +143,7 @@ def test_answers_on_their_way_and_imports_may_use_former_labels(site, tmp_path):
     assert project.outcomes()["f"] == "kitten"
 
 
+@pytest.mark.slow
 def test_impossible_changes_say_what_is_wrong(site):
     project = Project.create(site, "Impossible", ANIMALS)
     project.change_labels("retire", ["bird"])

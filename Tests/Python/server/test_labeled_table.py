@@ -46,6 +46,7 @@ def test_a_longer_file_and_a_copy_keep_repeated_rows_apart(table):
     assert Table(table.site, copy["id"]).download()[:2] == [header, ["1", "same", "x", "", ""]]
 
 
+@pytest.mark.slow
 def test_tables_share_the_columns_that_have_the_same_name(table):
     table.add("id,group,review\nr1,,First\n")
     table.add('{"body": "Second", "id": "r2", "tags": ["x"]}\n', "filename=t.jsonl&keep_table=true")
@@ -54,12 +55,14 @@ def test_tables_share_the_columns_that_have_the_same_name(table):
         ["r1", "", "First", "", "", ""], ["r2", "", "", "Second", '["x"]', ""]]
 
 
+@pytest.mark.slow
 def test_a_table_without_a_recorded_header_has_its_other_columns_after_the_text(table):
     table.add("year,id,text\n1897,r1,First\n", "filename=t.csv")
     table.label("a")
     assert table.download() == [["file", "item", "text", "year", "label"], ["t.csv", "r1", "First", "1897", "a"]]
 
 
+@pytest.mark.slow
 def test_a_discarded_row_is_left_out_and_cells_can_be_separated_by_semicolons(table):
     table.add('text,price\nCall me at 555-0100,1\n"Good; cheap","2,50"\n')
     first = table.site.lead.call("GET", f"{table.path}/task-search")["tasks"][0]["id"]
@@ -67,6 +70,7 @@ def test_a_discarded_row_is_left_out_and_cells_can_be_separated_by_semicolons(ta
     assert table.download("semicolon") == [["text", "price", "label"], ["Good; cheap", "2,50", ""]]
 
 
+@pytest.mark.slow
 def test_the_import_names_the_sheets_that_it_did_not_read(table):
     link = '<Relationship Id="{0}" Type="x/{1}" Target="{2}"/>'.format
     cells = "".join(f'<row><c t="str"><v>{text}</v></c><c t="str"><v>n</v></c></row>' for text in ("text", "A", "B"))

@@ -42,12 +42,14 @@ def test_json_is_refused_beyond_32_levels(site_on_each_database):
     assert lead.call("GET", PREFERENCES) == {"preferences": kept}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("value", ["01", "NaN", "1e999", "[1", '"\\ud800"', "1}} 2"])
 def test_free_form_json_is_parsed_strictly(site, value):
     with pytest.raises(AssertionError, match=r"400 .*not valid JSON"):
         site.lead.call("POST", PREFERENCES, f'{{"preferences": {{"a": {value}}}}}'.encode())
 
 
+@pytest.mark.slow
 def test_a_deeper_stored_preference_is_returned_as_text(site):
     site.lead.call("POST", PREFERENCES, {"preferences": {"old": 1, "other": 2}})
     text = json.dumps(nested(500))
@@ -56,6 +58,7 @@ def test_a_deeper_stored_preference_is_returned_as_text(site):
     assert site.lead.call("GET", PREFERENCES)["preferences"] == {"old": text, "other": 2}
 
 
+@pytest.mark.slow
 def test_a_deep_reply_of_a_model_is_refused(tmp_path):
     (tmp_path / "word.wav").write_bytes(recording(["digits/1"], 1))
     with ModelServer(lambda _: {"text": "one", "extra": nested(40)}) as server:
@@ -63,6 +66,7 @@ def test_a_deep_reply_of_a_model_is_refused(tmp_path):
     assert "nested more than 32 levels" in done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_long_transcripts_settle_word_by_word(site_on_each_database):
     site = site_on_each_database
     for name in ("ann", "bob", "cem"):
@@ -102,6 +106,7 @@ def write_xz(path):
     path.write_bytes(content)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "write"), [("a.parquet", write_parquet), ("a.arrow", write_arrow), ("a.csv.xz", write_xz)])
 def test_a_file_that_expands_beyond_the_memory_limit_is_told_so(site, tmp_path, name, write):
@@ -131,6 +136,7 @@ def test_a_workbook_that_exhausts_the_memory_of_an_import_is_told_so(site):
         site.lead.call("POST", path, workbook.getvalue(), "application/octet-stream", timeout=600)
 
 
+@pytest.mark.slow
 def test_a_text_that_cannot_be_stored_fails_without_retries(site_on_each_database):
     project = site_on_each_database.create_project("Binary", kind="span", labels=["name"])
     with pytest.raises(AssertionError, match=r"a\.txt: The text contains a NUL character"):

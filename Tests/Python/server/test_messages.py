@@ -32,6 +32,7 @@ def test_an_error_has_a_code_and_stays_in_english_unless_a_page_asks(site):
     assert problem(site, "PUT", "/projects", {})["code"] == "method_not_allowed"
 
 
+@pytest.mark.slow
 def test_an_error_from_a_reader_is_translated_in_all_its_parts(site):
     call = ("POST", site.project("Broken") + "/imports", b'{"text": "one"}\n{"text" "two"}\n')
     assert problem(site, *call, filename="a.jsonl")["detail"] == "a.jsonl: line 2 (row 2), byte 9: expected a colon"
@@ -39,6 +40,7 @@ def test_an_error_from_a_reader_is_translated_in_all_its_parts(site):
     assert german.startswith("a.jsonl: Dateizeile 2") and "Doppelpunkt" in german and "expected" not in german
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["{1} {0}.wav", '["a"].wav', "empty"])
 def test_a_stored_failure_is_read_in_any_language_and_its_file_name_stays_as_it_is(site, name):
     root = site.project(f"Stored {name}", kind="transcription", labels=[])
@@ -51,6 +53,7 @@ def test_a_stored_failure_is_read_in_any_language_and_its_file_name_stays_as_it_
     assert source["failure"] == "As an earlier release {0} stored it."
 
 
+@pytest.mark.slow
 def test_erasure_finds_a_name_that_is_escaped_in_a_stored_message(site):
     root, name = site.project("Escaped"), 'Jo "Jay" Marsh'
     site.load(root, [{"text": "hers", "group": name}, {"text": "another", "group": "other"}], "escaped.jsonl")

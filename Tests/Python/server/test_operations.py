@@ -63,6 +63,7 @@ def project(service, request) -> Project:
     return Project(service, request.node.name)
 
 
+@pytest.mark.slow
 def test_a_download_has_the_results_of_earlier_actions(project):
     project.act("discard")
     assert b"row" not in download(project.service.client(), f"/api/v1{project.root}/task-search/download?format=table")
@@ -74,6 +75,7 @@ def test_a_version_has_the_results_of_earlier_actions(project):
     assert project.call("POST", "/versions", {})["examples"] == TASKS // 2
 
 
+@pytest.mark.slow
 def test_a_later_label_wins(project):
     project.act("label", label="cat")
     project.act("label", label="dog", tasks=[project.last])
@@ -86,6 +88,7 @@ def test_an_erasure_does_not_stop_an_action(project):
     assert project.results() == ["cat"] * (TASKS // 2)
 
 
+@pytest.mark.slow
 def test_a_discard_during_an_undo_stays(project):
     action = project.act("discard")
     project.finish()
@@ -94,6 +97,7 @@ def test_a_discard_during_an_undo_stays(project):
     assert project.results() == ["open"] * (TASKS - 1) + ["discarded"]
 
 
+@pytest.mark.slow
 def test_an_undo_that_came_too_early_can_be_repeated(project):
     first, second = (project.act("label", label=label) for label in ("cat", "dog"))
     for action in (first, second, first):
@@ -103,6 +107,7 @@ def test_an_undo_that_came_too_early_can_be_repeated(project):
         project.call("DELETE", f"/task-actions/{first}")
 
 
+@pytest.mark.slow
 def test_a_form_goes_on_growing_after_a_crash_while_people_label(service):
     root = service.project("Growing", {"ann": "annotator"})
     service.load(root, [{"id": n, "text": f"row {n}"} for n in range(101)])
@@ -158,6 +163,7 @@ def test_an_erasure_reaches_a_text_that_arrives_after_its_last_search(tmp_path):
         assert site.sql("SELECT text FROM chunk") == [("kept",)]
 
 
+@pytest.mark.slow
 def test_an_action_that_was_never_acknowledged_is_removed(project):
     action = project.act("serve_again", tasks=[project.last])
     project.service.sql(f"UPDATE task_action SET state = 'selecting', created_at = 0 WHERE id = {action}")
@@ -165,6 +171,7 @@ def test_an_action_that_was_never_acknowledged_is_removed(project):
     wait_for(lambda: not project.service.sql(f"SELECT 1 FROM task_action WHERE id = {action}"), "maintenance")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(int(os.environ.get("QUORUM_INTERLEAVED_SEEDS", quick_or_whole(2, 40)))))
 def test_an_interleaved_history_ends_like_one_that_waits(service, reference, seed):
     assert run_interleaved(service, reference, seed, steps=quick_or_whole(40, 100)) > 0

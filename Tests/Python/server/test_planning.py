@@ -31,6 +31,7 @@ def test_days_are_those_of_the_callers_time_zone(team):
         project.call("GET", "timeline?time_zone=Harbour")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("gap", "minutes", "starts"), [
     (1, 1, ["10:07", "10:08", "10:09"]), (40, 15, ["10:00", "10:45", "11:15"]), (31 * 60, None, None),
 ])
@@ -48,6 +49,7 @@ def test_a_young_project_has_finer_steps_than_days(team, gap, minutes, starts):
     assert timeline["started_at"].startswith("2020-03-01T10:07" if minutes == 1 else "2020-03-01T10:00")
 
 
+@pytest.mark.slow
 def test_the_finish_is_estimated_once_people_have_worked_for_some_days(team):
     project = Project(team)
     project.add("t", 96)
@@ -66,6 +68,7 @@ def test_the_finish_is_estimated_once_people_have_worked_for_some_days(team):
     assert (ann["answers"], ann["by_day"]) == (36, [0] + [6] * 6)
 
 
+@pytest.mark.slow
 def test_accepted_predictions_count_as_settled_but_not_as_pace_and_can_be_undone(team):
     project = Project(team)
     project.add("t", 5, {"model": "m"}, prediction="good", score=0.9)
@@ -76,6 +79,7 @@ def test_accepted_predictions_count_as_settled_but_not_as_pace_and_can_be_undone
     assert project.call("GET", "timeline")["days"] == []
 
 
+@pytest.mark.slow
 def test_the_counts_follow_corrected_and_withdrawn_answers(team):
     project = Project(team)
     project.add("t", 3)
@@ -99,6 +103,7 @@ def test_the_counts_follow_corrected_and_withdrawn_answers(team):
     assert counts() == {1}
 
 
+@pytest.mark.slow
 def test_tasks_that_everybody_has_answered_are_stuck(team):
     project = Project(team, policy="4/7")
     project.add("t", 2)
@@ -110,6 +115,7 @@ def test_tasks_that_everybody_has_answered_are_stuck(team):
     assert (timeline["workers"], timeline["stuck_tasks"]) == (4, 1)
 
 
+@pytest.mark.slow
 def test_low_agreement_is_marked_only_once_there_are_enough_answers(team):
     project = Project(team, policy="2/3")
     project.add("t", 3)
@@ -128,6 +134,7 @@ def test_low_agreement_is_marked_only_once_there_are_enough_answers(team):
     assert project.call("GET", "activity")["disagreements"] == [{"first": "bad", "second": "good", "tasks": 12}]
 
 
+@pytest.mark.slow
 def test_who_is_much_faster_has_stopped_or_is_paused_is_marked(team):
     project = Project(team)
     project.add("t", 50)
@@ -145,6 +152,7 @@ def test_who_is_much_faster_has_stopped_or_is_paused_is_marked(team):
     assert (concerns["cem"][0]["value"], concerns["cem"][0]["others"]) == (1, {"low": 10, "high": 12})
 
 
+@pytest.mark.slow
 def test_failing_gold_is_marked(team):
     project = Project(team, gold={"rate": 1, "feedback": False, "min_answers": 10})
     project.add("gold", 10, {"as": "gold"}, label="good")
@@ -153,6 +161,7 @@ def test_failing_gold_is_marked(team):
     assert project.call("GET", "timeline")["days"] == []
 
 
+@pytest.mark.slow
 def test_hasty_transcripts_are_marked_and_misheard_words_are_paired(team):
     project = Project(team, kind="transcription", labels=[], policy="2/3")
     for seed in 1, 2, 3, 4:
@@ -163,6 +172,7 @@ def test_hasty_transcripts_are_marked_and_misheard_words_are_paired(team):
     assert project.call("GET", "activity")["disagreements"] == [{"first": "fifteen", "second": "fifty", "tasks": count}]
 
 
+@pytest.mark.slow
 def test_the_quality_of_a_large_project_comes_from_a_stated_sample(team):
     project = Project(team)
     project.add("t", 3, {"model": "m"}, prediction="good")

@@ -110,6 +110,7 @@ def test_a_deleted_project_is_gone_for_everybody_and_comes_back_whole(site):
     assert by_token.tasks() == tasks and manager.call("GET")["name"] == "Saved"
 
 
+@pytest.mark.slow
 def test_jobs_and_webhooks_wait_while_a_project_is_deleted(tmp_path):
     data = tmp_path / "data"
     with Receiver() as receiver:
@@ -163,6 +164,7 @@ def test_a_purge_erases_rows_and_files_but_not_those_of_a_copy(tmp_path, databas
         assert len(copy.call("GET", "/tasks")["tasks"]) == count
 
 
+@pytest.mark.slow
 def test_a_purge_follows_the_grace_period_and_outlasts_a_restored_backup(tmp_path):
     data = tmp_path / "data"
     with running_site(data, []) as site:
@@ -197,6 +199,7 @@ def test_a_purge_follows_the_grace_period_and_outlasts_a_restored_backup(tmp_pat
     check(tmp_path / "restored")
 
 
+@pytest.mark.slow
 def test_a_copy_has_the_settings_and_optionally_members_and_fresh_tasks(tmp_path, database):
     with running_site(tmp_path / "data", database) as site:
         original = labeled(site, "Original")

@@ -35,6 +35,7 @@ def test_descriptions_follow_their_labels_and_are_copied(site_on_each_database):
     assert "Which letter" not in str(project.lead.call("GET", "/api/v1/audit"))
 
 
+@pytest.mark.slow
 def test_wording_is_no_part_of_a_version(site_on_each_database):
     project = Project.create(site_on_each_database.lead)
     project.import_answers({"one": "aa", "two": "bb"})
@@ -43,6 +44,7 @@ def test_wording_is_no_part_of_a_version(site_on_each_database):
     assert project.call("POST", "/versions", {})["digest"] == frozen["digest"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("changes, reason", [
     ({"question": "x" * 301}, "at most 300"),
     ({"label_descriptions": {"z": "Last"}}, "not a label"),
@@ -54,6 +56,7 @@ def test_bad_wording_is_refused(site, changes, reason):
         patch(Project.create(site.lead), changes)
 
 
+@pytest.mark.slow
 def test_a_chat_model_reads_the_wording(tmp_path):
     reply = {"choices": [{"message": {"content": '{"label": "a", "rating": 1}'}, "finish_reason": "stop"}]}
     rating = {"kind": "rating", "labels": [], "scale_ends": {"highest": "Perfect"}, "guidelines": "Be fair."}

@@ -63,11 +63,13 @@ def test_every_operation_that_may_change_something_is_drawn(tmp_path):
     assert operations.keys() >= DRAWN_OPERATIONS
 
 
+@pytest.mark.slow_variants("seed001-transcription-postgres")
 @pytest.mark.parametrize("seed", SEEDS, ids=lambda seed: "-".join([f"seed{seed:03}", *kind_and_engine(seed)]))
 def test_a_random_history_keeps_the_laws(successes_of, seed):
     assert successes_of(seed)["submit_answer"] > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", GROWING_SEEDS, ids=lambda seed: "-".join([f"growing{seed:03}", *growing_kind_and_engine(seed)]))
 def test_a_history_whose_form_grows_keeps_the_laws(tmp_path, seed):
@@ -75,6 +77,7 @@ def test_a_history_whose_form_grows_keeps_the_laws(tmp_path, seed):
     assert run_history(tmp_path, engine, kind, seed, CALLS_PER_GROWING_HISTORY, grows=True)["submit_answer"] > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", FILE_SEEDS, ids=lambda seed: "-".join([f"files{seed:03}", *file_kind_and_engine(seed)]))
 def test_a_history_of_captions_models_and_exports_keeps_the_laws(tmp_path, seed):

@@ -18,12 +18,14 @@ def test_a_group_listed_twice_is_merged_once(site, project):
     assert site.lead.call("POST", f"{groups}/{first}/acts", merge)["group"]["tasks"] == 4
 
 
+@pytest.mark.slow
 def test_new_annotator_names_ignore_case(site, project):
     votes = b"text,label,annotator\nA,good,Ann\nB,bad,ann\n"
     counts = send(site, project, "votes.csv", votes, **{"as": "annotations"})
     assert (counts["people"], counts["annotations"]) == (1, 2)
 
 
+@pytest.mark.slow
 def test_a_huge_number_of_extra_votes_is_rejected(site, project):
     send(site, project, "votes.csv", b"text,label,annotator\nA,good,bob\nA,bad,cem\n", **{"as": "annotations"})
     (task,) = tasks_of(site, project)

@@ -80,6 +80,7 @@ def test_a_browser_asks_for_the_password_of_the_proxy_once(site, project, new_pa
         page.close()
 
 
+@pytest.mark.slow
 def test_the_client_sends_its_token_beside_the_password_of_the_proxy(site, project, speech_file):
     with running_nginx(site.base, has_password=True) as proxy:
         lead = Client(proxy, basic_auth=BASIC_AUTH).log_in("lead", PASSWORD)
@@ -96,6 +97,7 @@ def test_the_client_sends_its_token_beside_the_password_of_the_proxy(site, proje
                 Client(proxy, lead.token, basic_auth=basic_auth).projects()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("headers", "status"), [
     ({"Authorization": "Basic YTpi", "X-Quorum-Request": "1"}, 204),
     ({"Authorization": "Negotiate YTpi", "X-Quorum-Request": "1"}, 204),
@@ -110,6 +112,7 @@ def test_a_cookie_counts_only_without_a_token_and_with_the_csrf_header(site, hea
     assert reply.status_code == status
 
 
+@pytest.mark.slow
 def test_the_page_sends_chunks_that_fit(site, project, new_page, speech_file):
     with running_nginx(site.base, max_body="100k") as proxy:
         page = new_page(proxy)
@@ -121,6 +124,7 @@ def test_the_page_sends_chunks_that_fit(site, project, new_page, speech_file):
         page.close()
 
 
+@pytest.mark.slow
 def test_the_page_says_what_to_change_if_nothing_fits(site, project, new_page, speech_file):
     with running_nginx(site.base, max_body="10k") as proxy:
         page = new_page(proxy)
@@ -134,6 +138,7 @@ def test_the_page_says_what_to_change_if_nothing_fits(site, project, new_page, s
         page.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("resumable", [False, True])
 def test_the_client_sends_pieces_that_fit(site, project, speech_file, resumable):
     with running_nginx(site.base, max_body="100k") as proxy:
@@ -141,6 +146,7 @@ def test_the_client_sends_pieces_that_fit(site, project, speech_file, resumable)
     assert_arrived(site, project, speech_file.read_bytes())
 
 
+@pytest.mark.slow
 def test_the_client_says_what_to_change_if_nothing_fits(site, project, speech_file):
     # By default, nginx reads a refused body for 30 seconds before it closes the connection.
     with running_nginx(site.base, max_body="10k", extra="lingering_time 0;") as proxy:
@@ -152,6 +158,7 @@ def test_the_client_says_what_to_change_if_nothing_fits(site, project, speech_fi
             client.api.import_file(project, TABLE * 100, filename="a.csv")
 
 
+@pytest.mark.slow
 def test_a_full_quota_is_not_blamed_on_the_proxy(site, project, speech_file):
     with running_nginx(site.base, max_body="100k") as proxy:
         client = Client(proxy, site.lead.token)

@@ -48,6 +48,7 @@ def test_the_form_does_not_empty_a_split(site, new_page):
     assert project.call("GET", "split-ties")["ties"] == []
 
 
+@pytest.mark.slow
 def test_a_checked_data_set_is_cleaned_of_them(site):
     files = {"train.csv": TWINS + TRAIN[:30], "test.csv": TEST}
     check = DataCheck(site.lead, {name: "\n".join(["text", *texts]).encode() for name, texts in files.items()})

@@ -69,6 +69,7 @@ def test_verdicts_of_a_version_survive_erasure_relabeling_and_a_restore(tmp_path
         backup.check_restoring(history)
 
 
+@pytest.mark.slow
 def test_verdict_in_a_version_does_not_start_retention(tmp_path):
     with new_history(tmp_path, "sqlite", "classification", seed=1, has_recordings=True) as history:
         admin = history.admin
@@ -83,6 +84,7 @@ def test_verdict_in_a_version_does_not_start_retention(tmp_path):
         assert {(task.label, task.has_content) for task in history.state.tasks.values()} == {("dog", True)}
 
 
+@pytest.mark.slow
 def test_no_call_fails_when_a_follow_up_on_a_full_task_is_corrected(history):
     vote(history, "cat", "dog", "cat")
     growth.change_question(history, SIZE)
@@ -90,6 +92,7 @@ def test_no_call_fails_when_a_follow_up_on_a_full_task_is_corrected(history):
     history.must(team(history, "annotator")[2], "correct_answer", {"answer": '{"size": 1}'}, assignment=assignments[2])
 
 
+@pytest.mark.slow
 def test_no_call_fails_when_a_disputed_task_no_longer_asks_its_follow_up(history):
     history.must(history.admin, "update_project", {"policy": "2/2"})
     _, author, newcomer, last = team(history, "annotator")
@@ -103,12 +106,14 @@ def test_no_call_fails_when_a_disputed_task_no_longer_asks_its_follow_up(history
     history.must(last, "take_task")
 
 
+@pytest.mark.slow
 def test_no_call_fails_after_a_crash_while_freezing(history):
     assignments = vote(history, "cat", "cat")
     versions.crash_while_freezing(history)
     history.must(team(history, "annotator")[0], "correct_answer", {"answer": "dog"}, assignment=assignments[0])
 
 
+@pytest.mark.slow
 def test_a_task_is_served_after_an_answer_was_sent_back_during_its_follow_up(history):
     vote(history, "cat", "cat")
     growth.change_question(history, SIZE)
@@ -121,6 +126,7 @@ def test_a_task_is_served_after_an_answer_was_sent_back_during_its_follow_up(his
     finish(history)
 
 
+@pytest.mark.slow
 def test_a_held_answer_is_accepted_after_an_original_question_was_restored(history):
     growth.change_question(history, SIZE)
     vote(history, {"label": "cat", "size": 1})
@@ -131,6 +137,7 @@ def test_a_held_answer_is_accepted_after_an_original_question_was_restored(histo
     history.must(author, "submit_answer", {"answer": '{"label": "cat"}'}, assignment=assignment)
 
 
+@pytest.mark.slow
 def test_a_reader_casts_no_blind_vote_after_a_question_was_added(history):
     reader = team(history, "reviewer")[0]
     vote(history, "cat", "cat")
@@ -141,6 +148,7 @@ def test_a_reader_casts_no_blind_vote_after_a_question_was_added(history):
     labeling.answer_next_task(history, reader)
 
 
+@pytest.mark.slow
 def test_a_reviewer_who_changes_a_follow_up_is_not_blind(history):
     reviewer = team(history, "reviewer")[0]
     vote(history, "cat")
@@ -152,6 +160,7 @@ def test_a_reviewer_who_changes_a_follow_up_is_not_blind(history):
     export_changes_only_by_erasure(history, history.must(history.admin, "freeze_version", {})["name"])
 
 
+@pytest.mark.slow
 def test_an_export_keeps_the_votes_of_a_user_who_is_erased_after_a_comment_box_was_added(history):
     vote(history, "cat", "cat")
     history.must(history.admin, "freeze_version", {})
@@ -164,6 +173,7 @@ def draw(history: History) -> list[int]:
     return history.must(history.admin, "draw_sample", {"share": 0.5, "unit": "task"})["sample"]["undecided"]
 
 
+@pytest.mark.slow
 def test_a_bound_counts_drawn_tasks_that_are_flagged_discarded_gold_or_erased(history):
     flagged, discarded, gold, erased, *_ = draw(history)
     history.must(history.admin, "flag_task", {"reason": "private"}, task=flagged)
@@ -173,6 +183,7 @@ def test_a_bound_counts_drawn_tasks_that_are_flagged_discarded_gold_or_erased(hi
     samples.ask_for_offer(history, budget=0.9)
 
 
+@pytest.mark.slow
 def test_a_bound_ends_when_a_drawn_task_is_corrected(history):
     task = draw(history)[0]
     offer = samples.ask_for_offer(history, budget=0.9)
@@ -182,6 +193,7 @@ def test_a_bound_ends_when_a_drawn_task_is_corrected(history):
     history.call(history.admin, "accept_offer", {}, offer=offer["id"])
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.parametrize("engine", ["sqlite", "postgres"])
 def test_a_restore_brings_back_only_the_captions_and_models_that_were_kept(tmp_path, engine):

@@ -55,6 +55,7 @@ def test_a_browser_stays_logged_in_to_two_servers_behind_proxies(site, neighbour
         page.close()
 
 
+@pytest.mark.slow
 def test_logging_out_leaves_the_other_server_alone(site, neighbour):
     client = CookieClient()
     client.log_in(site.base)
@@ -65,6 +66,7 @@ def test_logging_out_leaves_the_other_server_alone(site, neighbour):
     assert not client.session.cookies
 
 
+@pytest.mark.slow
 def test_the_documented_cookie_is_enough(site):
     client = CookieClient()
     client.log_in(site.base)
@@ -73,6 +75,7 @@ def test_the_documented_cookie_is_enough(site):
     assert script.user(site.base) == "lead"
 
 
+@pytest.mark.slow
 def test_replicas_share_logins_and_logouts(neighbour, postgres, tmp_path):
     options = ["--database", postgres]
     with running_site(tmp_path / "data", options) as first, Server(tmp_path / "data", options) as second:

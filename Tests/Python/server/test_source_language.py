@@ -36,6 +36,7 @@ def test_conditions_choose_the_files(project, site_on_each_database):
     assert [each.call("GET", "source-search")["recordings_without_language"] for each in (project, other)] == [0, 1]
 
 
+@pytest.mark.slow
 def test_each_version_keeps_its_languages(project):
     first = project.version()
     set_language(project, "xx", only_missing=True)
@@ -50,6 +51,7 @@ def test_each_version_keeps_its_languages(project):
     assert project.version()["name"] == second["name"]
 
 
+@pytest.mark.slow
 def test_a_required_skill_follows_the_language(site_on_each_database):
     project = Transcribed(site_on_each_database)
     site_on_each_database.upload({"id": project.id}, "talk.wav", tones())

@@ -58,6 +58,7 @@ def unchanged(result: dict) -> dict:
     return {entry["reason"]: entry["count"] for entry in result["unchanged"]}
 
 
+@pytest.mark.slow
 def test_whole_words_are_replaced_in_any_script_as_previewed(crew):
     project, tasks = transcribed(crew, *(case[2] for case in CASES))
     for task, (find, replacement, before, after) in zip(tasks, CASES, strict=True):
@@ -69,12 +70,14 @@ def test_whole_words_are_replaced_in_any_script_as_previewed(crew):
         assert preview(project, spelling)["changed"] == 0
 
 
+@pytest.mark.slow
 def test_case_can_be_matched(crew):
     project, [task] = transcribed(crew, "Mark will mark it")
     replace(project, {"find": "Mark", "replacement": "Marc", "match_case": True})
     assert detail(crew, task)["consensus"]["label"] == "Marc will mark it"
 
 
+@pytest.mark.slow
 def test_answers_stay_and_undo_restores_the_label_unless_it_was_corrected_since(crew):
     project, [first, second] = transcribed(crew, "a sell it on bowl", "sell it on again")
     before = detail(crew, first)
@@ -89,6 +92,7 @@ def test_answers_stay_and_undo_restores_the_label_unless_it_was_corrected_since(
     assert detail(crew, second)["consensus"]["label"] == "celadon glaze"
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 @pytest.mark.parametrize("database", ["sqlite", "postgres"])
 def test_method_support_and_accuracy_outlast_respelling_freezing_and_undo(tmp_path, database):
@@ -132,6 +136,7 @@ def test_method_support_and_accuracy_outlast_respelling_freezing_and_undo(tmp_pa
         assert project.freeze()["name"] == "v1"
 
 
+@pytest.mark.slow
 def test_new_spelling_outlasts_its_authors_and_the_undoing_of_an_earlier_correction(crew):
     project = crew.recording(2, "1/1")
     served = project.answer("ann", "sell it on bowl")
@@ -149,6 +154,7 @@ def test_new_spelling_outlasts_its_authors_and_the_undoing_of_an_earlier_correct
     assert detail(crew, other["task"]["id"])["consensus"]["label"] == "celadon cup"
 
 
+@pytest.mark.slow
 def test_private_tasks_and_a_models_labels_are_left_and_counted(crew):
     project, tasks = transcribed(crew, "sell it on", "something else")
     [last] = {task["id"] for task in project.tasks()} - set(tasks)
@@ -161,6 +167,7 @@ def test_private_tasks_and_a_models_labels_are_left_and_counted(crew):
     assert detail(crew, last)["consensus"]["method"] == "prediction"
 
 
+@pytest.mark.slow
 def test_bad_requests_are_refused(crew):
     project = crew.texts(1)
     for call in (preview, replace):
@@ -174,6 +181,7 @@ def test_bad_requests_are_refused(crew):
         project.call("rae", "POST", "/task-actions", action(CELADON) | {"action": "discard"})
 
 
+@pytest.mark.slow
 def test_word_times_are_kept(site, tmp_path):
     words = spoken("dip it in _ sell it on _ and wait")
     talk = Talk(site, tmp_path).draft(words, "annotations")
@@ -181,6 +189,7 @@ def test_word_times_are_kept(site, tmp_path):
     assert [word[:3] for word in talk.words()] == [*words[:3], ("celadon", words[3][1], words[5][2]), *words[6:]]
 
 
+@pytest.mark.slow
 def test_in_a_form_only_the_transcripts_change(site):
     team = Meetings(site)
     before = json.loads(team.tasks()[0]["consensus"]["label"])

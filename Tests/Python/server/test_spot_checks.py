@@ -41,6 +41,7 @@ def settled(team, count: int) -> Project:
     return project
 
 
+@pytest.mark.slow
 def test_the_sample_is_random_stable_and_only_grows_with_the_share(team):
     project = settled(team, 200)
     assert lease(project, team.rae) == []
@@ -58,6 +59,7 @@ def test_the_sample_is_random_stable_and_only_grows_with_the_share(team):
         set_share(project, 1.5)
 
 
+@pytest.mark.slow
 def test_tasks_join_the_sample_when_they_settle_and_gold_never_does(team):
     project = team.project()
     assert set_share(project, 1) == 0
@@ -69,6 +71,7 @@ def test_tasks_join_the_sample_when_they_settle_and_gold_never_does(team):
     assert sorted(serving_order(project)) == [first, second]
 
 
+@pytest.mark.slow
 def test_reviewers_who_work_at_once_never_get_the_same_task(team):
     project = settled(team, 24)
     set_share(project, 1)
@@ -126,6 +129,7 @@ def test_the_error_rate_has_a_wilson_interval_for_each_origin(team):
     assert project.call("GET", "/spot-checks")["total"] == results["total"]
 
 
+@pytest.mark.slow
 def test_a_check_is_undone_with_its_correction_from_either_side(team):
     project = settled(team, 1)
     set_share(project, 1)

@@ -34,6 +34,7 @@ def test_a_workbook_keeps_texts_as_texts_and_the_summary_counts_what_each_file_c
     assert summary == {"rows": len(notes), "escaped_texts": len(FORMULAS), "long_texts": 1}
 
 
+@pytest.mark.slow
 def test_a_workbook_has_the_numbers_of_a_delimited_file_as_numbers(site):
     columns = {
         "count": (["3", "-12", "NA"], [3, -12, "NA"]),
@@ -56,18 +57,21 @@ def test_a_workbook_has_the_numbers_of_a_delimited_file_as_numbers(site):
     assert found["count"][3] == "5" and csv_rows(team)[1]["price"] == "1.250"
 
 
+@pytest.mark.slow
 def test_a_workbook_reads_decimal_commas(site):
     team = Team(site, [], 0)
     team.import_table("text;price;stock\nOne;0,5;1.250\nTwo;1.234,75;3\n", "filename=a.csv&keep_table=true")
     assert [row[1:3] for row in worksheet(team).values][1:] == [(0.5, 1250), (1234.75, 3)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [0, 1100])
 def test_a_workbook_has_every_row(site, count):
     rows = list(worksheet(Team(site, [], count)).values)[1:]
     assert [row[2] for row in rows] == [f"Text {number}" for number in range(count)]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_models_labels_are_marked_until_they_are_corrected_erased_or_undone(site_on_each_database):
     team = Team(site_on_each_database, ["ann"], 0)
@@ -89,6 +93,7 @@ def test_a_models_labels_are_marked_until_they_are_corrected_erased_or_undone(si
     assert sources() == [None] * 4
 
 
+@pytest.mark.slow
 def test_a_plain_comparison_names_the_column_that_won(site_on_each_database):
     team = Team(site_on_each_database, ["ann"], 0, kind="pairwise", labels=[])
     table = "text,tuned,base\n" + "".join(f"Prompt {n},Yes,No\n" for n in range(4))
@@ -101,6 +106,7 @@ def test_a_plain_comparison_names_the_column_that_won(site_on_each_database):
     assert names == {"text": "text", "a": "tuned", "b": "base"}
 
 
+@pytest.mark.slow
 def test_spans_come_with_their_words(site):
     team = Team(site, ["ann"], 0, kind="span", labels=["person", "place"])
     team.import_table("text\n😀 Ada in Oslo\n")
@@ -109,6 +115,7 @@ def test_spans_come_with_their_words(site):
     assert csv_rows(team)[0]["label_words"] == "person: Ada\nplace: Oslo"
 
 
+@pytest.mark.slow
 def test_a_comment_is_exported_with_the_order_that_its_author_saw(site, tmp_path):
     team = FormTeam(site, [BETTER, WHY], [PAIR], policy="3/3")
     team.import_rows([PAIR | {"annotator": "zoe", "better": "a", "why": "Left."}], "&as=annotations")
@@ -129,6 +136,7 @@ def test_a_comment_is_exported_with_the_order_that_its_author_saw(site, tmp_path
         assert orders == {"Left.": "", "The first.": "tuned, base", "The second.": "base, tuned"}
 
 
+@pytest.mark.slow
 def test_a_ranking_and_its_comment_name_the_options(site):
     ranking = {"name": "rank", "kind": "ranking", "options": ["replies"]}
     team = FormTeam(site, [ranking, WHY], [{"prompt": "Count.", "replies": ["x", "y", "z"]}], policy="1/1")

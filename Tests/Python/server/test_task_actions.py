@@ -71,6 +71,7 @@ def test_an_action_changes_tasks_in_every_state_and_its_undo_restores_them(crew,
         undo(project, done)
 
 
+@pytest.mark.slow
 def test_a_filter_selects_the_tasks_and_the_next_version_shows_the_change(crew):
     project, ids = with_votes(crew, "cc", "cc", "dd", "ff")
     first = project.call("lead", "POST", "/versions", {})
@@ -85,6 +86,7 @@ def test_a_filter_selects_the_tasks_and_the_next_version_shows_the_change(crew):
     assert project.call("lead", "POST", "/versions", {})["digest"] == first["digest"]
 
 
+@pytest.mark.slow
 def test_a_settled_task_is_served_again_and_needs_more_matching_answers(crew):
     project, _ = with_votes(crew, "c", "c", policy="1/1")
     sent_back = act(project, "more_votes")
@@ -98,6 +100,7 @@ def test_a_settled_task_is_served_again_and_needs_more_matching_answers(crew):
     assert unchanged(act(project, "more_votes", votes=4)) == {"nobody_left": 2}
 
 
+@pytest.mark.slow
 def test_somebody_alone_labels_a_task_again_also_after_a_freeze(crew):
     project = alone(crew, 2)
     for _ in range(2):
@@ -131,6 +134,7 @@ def test_somebody_alone_labels_a_task_again_also_after_a_freeze(crew):
     assert standing(project)[0] == ("settled", "dog")
 
 
+@pytest.mark.slow
 def test_somebody_alone_labels_again_what_they_never_answered(crew):
     project = alone(crew, 1)
     labeled = act(project, "label", label="fox")
@@ -145,6 +149,7 @@ def test_somebody_alone_labels_again_what_they_never_answered(crew):
     assert standing(project) == [("settled", "fox")]
 
 
+@pytest.mark.slow
 def test_two_experts_must_agree_on_a_task_without_a_label(crew):
     project, _ = with_votes(crew, "", "cdf", "cc", adjudication={"experts": 2})
     first = act(project, "discard")
@@ -157,6 +162,7 @@ def test_two_experts_must_agree_on_a_task_without_a_label(crew):
     assert standing(project) == [("contested", None), ("contested", None), ("settled", "cat")]
 
 
+@pytest.mark.slow
 def test_an_undo_leaves_a_task_that_was_decided_again(crew):
     project, ids = with_votes(crew, "c", "")
     labeled = act(project, "label", label="cat")
@@ -166,6 +172,7 @@ def test_an_undo_leaves_a_task_that_was_decided_again(crew):
     assert standing(project) == [("discarded", None), ("open", None)]
 
 
+@pytest.mark.slow
 def test_the_single_call_discards_an_open_task_and_ends_its_leases(crew):
     project = crew.texts(1)
     held = project.take("ann")
@@ -176,6 +183,7 @@ def test_the_single_call_discards_an_open_task_and_ends_its_leases(crew):
     assert project.take("ann")["task"]["id"] == held["task"]["id"]
 
 
+@pytest.mark.slow
 def test_skipped_tasks_are_given_out_again(crew):
     project = crew.texts(3)
     for _ in range(2):
@@ -214,6 +222,7 @@ def test_a_task_flagged_as_private_is_served_to_nobody_until_it_is_decided(crew)
     assert project.take("cy")["task"]["id"] == task
 
 
+@pytest.mark.slow
 def test_suggestions_and_answers_are_compared_with_settled_labels_only(crew):
     project, ids = with_votes(crew, "cc", "cdd", "d", columns={"prediction": "cat", "score": 0.5, "model": "m"})
     choices = project.call("lead", "GET", "/task-search/choices")
@@ -227,6 +236,7 @@ def test_suggestions_and_answers_are_compared_with_settled_labels_only(crew):
     assert project.take("lead")["task"]["id"] == ids[2]
 
 
+@pytest.mark.slow
 def test_the_readers_own_answer_is_never_hidden(crew):
     project, _ = with_votes(crew, "d", "", policy="3/3")
     project.answer("lead", "cat")
@@ -237,6 +247,7 @@ def test_the_readers_own_answer_is_never_hidden(crew):
     project.send("lead", "PUT", served, "dog")
 
 
+@pytest.mark.slow
 def test_a_large_action_goes_on_after_its_request_and_can_be_stopped(crew):
     project = crew.texts(2100)
     started = act(project, "discard")
@@ -251,6 +262,7 @@ def test_a_large_action_goes_on_after_its_request_and_can_be_stopped(crew):
     assert project.call("lead", "GET", "/counts")["tasks"]["open"] == 2100
 
 
+@pytest.mark.slow
 def test_tasks_that_were_acted_on_can_be_erased(crew):
     project, _ = with_votes(crew, "cc", "")
     project.skip("ann", project.take("ann"))
@@ -260,6 +272,7 @@ def test_tasks_that_were_acted_on_can_be_erased(crew):
     assert undo(project, discarded)["undone"] == 0
 
 
+@pytest.mark.slow
 def test_bad_requests_are_explained(crew):
     project, other = crew.texts(1), crew.texts(1)
     for body, message in [
@@ -278,6 +291,7 @@ def test_bad_requests_are_explained(crew):
         undo(project, act(other, "discard"))
 
 
+@pytest.mark.slow
 def test_undoing_a_correction_does_not_restore_a_label_whose_vote_was_set_aside_meanwhile(crew):
     project = crew.texts(1, policy="2/3")
     for name in ("ann", "bob"):

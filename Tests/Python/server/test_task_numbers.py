@@ -41,6 +41,7 @@ def test_numbers_run_through_imports_outlast_an_erasure_and_are_found(site_on_ea
     assert [task["number"] for task in copied] == [1, 2, 3, 4]
 
 
+@pytest.mark.slow
 def test_simultaneous_uploads_share_no_number(site_on_each_database):
     team = Team(site_on_each_database, [], 1)
     with ThreadPoolExecutor(6) as pool:
@@ -65,6 +66,7 @@ def tasks_of(service, root: str) -> dict[int, dict]:
     return {task["number"]: task for task in service.call("GET", f"{root}/tasks", limit=500)["tasks"]}
 
 
+@pytest.mark.slow
 def test_number_is_not_reused_after_an_erasure_or_a_restore(service):
     root = service.project("Notes")
     add_notes(service, root, "a", 2)
@@ -86,6 +88,7 @@ def test_number_is_not_reused_after_an_erasure_or_a_restore(service):
     assert list(tasks_of(service, root)) == [1, 2, 5, 9]
 
 
+@pytest.mark.slow
 def test_number_is_not_reused_after_cutting_again(service):
     root = service.project("Talk", kind="transcription", labels=[], chunking={"min": 1, "max": 2.5, "pause": 0.3})
     service.upload(root, bursts(3, rate=8000), "talk.wav")
@@ -95,6 +98,7 @@ def test_number_is_not_reused_after_cutting_again(service):
     assert list(tasks_of(service, root)) == [4, 5]
 
 
+@pytest.mark.slow
 def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(service):
     pilot, root = service.project("Pilot"), service.project("Notes")
     for group in "abc":
@@ -123,6 +127,7 @@ def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(servic
     assert load({"task": tasks[210]["id"]})["notes"] == load({"task": 20, "task_number": 18})["notes"] == []
 
 
+@pytest.mark.slow
 def test_downloads_have_the_number(service):
     add_notes(service, service.project("Pilot"), "a", 2)
     root = service.project("Notes")
@@ -135,6 +140,7 @@ def test_downloads_have_the_number(service):
     assert json.loads(lines)["task_number"] == 1
 
 
+@pytest.mark.slow
 def test_the_upgrade_numbers_the_tasks_of_each_project(tmp_path, database):
     with Server(older_data(63, tmp_path / "data", database), database) as visitor:
         lead = visitor.log_in("lead", "fixture-password")

@@ -78,10 +78,12 @@ FILTERS = [
 ]
 
 
+@pytest.mark.slow
 def test_each_filter_selects_its_tasks(tasks):
     assert [(query, tasks.items(**query)) for query, _ in FILTERS] == FILTERS
 
 
+@pytest.mark.slow
 def test_tasks_are_found_by_number_source_person_and_flag(tasks):
     choices = tasks.get("/choices")
     assert choices["columns"] == ["ok", 'say "hi"', "site", "year"]
@@ -98,6 +100,7 @@ def test_tasks_are_found_by_number_source_person_and_flag(tasks):
     assert len(tasks.items(flagged=False)) == 6
 
 
+@pytest.mark.slow
 def test_counts_cover_every_state_of_the_matches(tasks):
     counts = tasks.get("/counts", group="lee", state="open")["counts"]
     assert counts == {"settled": 1, "contested": 1, "open": 0, "discarded": 0}
@@ -117,6 +120,7 @@ ORDERS = [
 ]
 
 
+@pytest.mark.slow
 def test_every_order_pages_through_all_tasks_with_missing_values_last(tasks):
     def walk(**query) -> str:
         items, after = "", ""
@@ -128,6 +132,7 @@ def test_every_order_pages_through_all_tasks_with_missing_values_last(tasks):
     assert [(query, walk(**query), walk(**query, order="desc")) for query, *_ in ORDERS] == ORDERS
 
 
+@pytest.mark.slow
 def test_a_label_is_found_among_several_and_ratings_sort_as_numbers(service):
     def settled(kind: str, answers: list, **settings) -> Tasks:
         project = create(service.lead, kind, kind=kind, policy="1/1", **settings)
@@ -143,6 +148,7 @@ def test_a_label_is_found_among_several_and_ratings_sort_as_numbers(service):
     assert ratings.items(sort="label") == "cba"
 
 
+@pytest.mark.slow
 def test_huge_numbers_and_column_names_are_imported(service):
     tasks = create(service.lead, "extremes")
     content = f"id,text,code,{os.urandom(4000).hex()}\na,Dear all,[12e456789],1\n".encode()
@@ -151,6 +157,7 @@ def test_huge_numbers_and_column_names_are_imported(service):
     assert tasks.items(**column("code", equals="[12e456789]")) == "a"
 
 
+@pytest.mark.slow
 def test_bad_filters_are_explained(tasks):
     for query, message in [
         ({"since": "yesterday"}, "must be a date or time"),
@@ -218,6 +225,7 @@ def test_a_download_has_the_matches_and_is_safe_in_a_spreadsheet(tasks):
     assert (row["text"], row["label"], row["metadata"]) == (TEXTS["d"], "ham", {"site": "Oslo"})
 
 
+@pytest.mark.slow
 def test_a_download_spans_pages(service):
     tasks = create(service.lead, "long")
     tasks.add("items", [{"id": number, "text": f"text {number}"} for number in range(1100)])
@@ -229,6 +237,7 @@ def look_up(tasks: Tasks, text: str, query: str = "") -> list[dict]:
     return tasks.client.call("POST", f"{tasks.root}/lookups/text?{query}", {"text": text})["matches"]
 
 
+@pytest.mark.slow
 def test_a_filtered_version_keeps_the_splits_and_the_history_of_the_full_ones(service):
     tasks = create(service.lead, "frozen", policy="1/1")
 
@@ -254,6 +263,7 @@ def test_a_filtered_version_keeps_the_splits_and_the_history_of_the_full_ones(se
         freeze(filter={"label": "spam"})
 
 
+@pytest.mark.slow
 def test_erasing_a_speaker_removes_their_name_from_a_filter(service):
     tasks = create_messages(service.lead, "erased")
     service.lead.call("POST", f"{tasks.root}/versions", {"filter": {"group": "kim"}})
@@ -262,6 +272,7 @@ def test_erasing_a_speaker_removes_their_name_from_a_filter(service):
     assert tasks.items() == "cdefg"
 
 
+@pytest.mark.slow
 def test_a_text_is_found_exactly_or_nearly(tasks):
     (exact,) = look_up(tasks, "die größe der äpfel")
     assert (exact["task"]["item"], exact["similarity"], exact["versions"]) == ("a", 1, [])
@@ -271,6 +282,7 @@ def test_a_text_is_found_exactly_or_nearly(tasks):
     assert look_up(tasks, TEXTS["a"], "group=lee") == []
 
 
+@pytest.mark.slow
 def test_a_cut_and_reencoded_recording_is_found_with_its_split(service):
     project = service.create_project("speech", policy="1/1", chunking={"min": 2, "max": 4, "pause": 0.2})
     service.upload_speech(project)

@@ -17,6 +17,7 @@ def test_held_tasks_count_and_answered_ones_do_not(site_on_each_database):
     assert (left(team, "ada"), left(team, "ben")) == ((4, 4), (5, 5))
 
 
+@pytest.mark.slow
 def test_an_annotator_cannot_count_out_gold_tasks(site):
     team = Team(site, ["ada"], tasks=5, gold={"rate": 0.5})
     assert (left(team, "ada"), left(team, "lead")) == ((1, 99), (5, 5))

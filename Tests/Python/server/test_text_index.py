@@ -68,6 +68,7 @@ def test_the_index_changes_no_result_and_goes_with_erased_tasks(project):
     wait_for(lambda: not site.sql("SELECT 1 FROM text_segment"), "the purge")
 
 
+@pytest.mark.slow
 def test_later_changes_are_found_at_once(project):
     site = project.site
     project.index()

@@ -18,6 +18,7 @@ from support.uploads import client, source_named
 PIECE = 50_000
 
 
+@pytest.mark.slow_variants("kill-first", "full-last")
 @pytest.mark.parametrize(("kind", "piece"), [
     ("kill", "first"), pytest.param("kill", "last", marks=pytest.mark.slow(release=True)),
     ("full", "first"), ("full", "last"), ("lost", "first"), ("lost", "last"),

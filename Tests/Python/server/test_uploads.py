@@ -24,6 +24,7 @@ def project(site):
     return site.create_project("Large files")
 
 
+@pytest.mark.slow
 def test_tuspy_uploads_a_recording_with_checksums(site, project):
     speech = recording(["digits/3", "digits/5", "digits/8"], 11)
     uploader = client(site.lead, project).uploader(
@@ -42,6 +43,7 @@ def test_tuspy_uploads_a_recording_with_checksums(site, project):
     assert "tüs.wav" in refusal.value.response_content.decode()
 
 
+@pytest.mark.slow
 def test_what_was_given_up_is_gone(site, project):
     uploader = client(site.lead, project).uploader(
         file_stream=io.BytesIO(b"x" * 100), chunk_size=10, metadata={"filename": "a.txt"})
@@ -94,6 +96,7 @@ def long_file(tmp_path_factory):
     return path
 
 
+@pytest.mark.slow
 def test_the_page_goes_on_after_a_lost_connection(site, new_page, long_file):
     """The second piece never arrives, the third time it does; each byte is sent for good once."""
     project = site.create_project("Lost connection")

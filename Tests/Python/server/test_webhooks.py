@@ -65,6 +65,7 @@ def delivered(admin: Client, hook: str) -> list | None:
     return log if all(one["state"] == "delivered" for one in log) else None
 
 
+@pytest.mark.slow
 def test_no_redirect_is_followed_and_who_is_gone_is_left_alone(tmp_path):
     data = tmp_path / "data"
     with Receiver() as receiver, Server(data, ["--private-webhooks"]) as visitor:
@@ -86,6 +87,7 @@ def change(admin: Client, path: str, patch: dict) -> dict:
     return admin.call("PATCH", path, patch, "application/merge-patch+json", {"If-Match": tag})
 
 
+@pytest.mark.slow
 def test_an_address_is_tried_paused_and_moved(tmp_path):
     data = tmp_path / "data"
     with Receiver() as receiver, Server(data, ["--private-webhooks"]) as visitor:
@@ -109,6 +111,7 @@ def test_an_address_is_tried_paused_and_moved(tmp_path):
             ("/hook", "webhook.test"), ("/new", "task.settled")]
 
 
+@pytest.mark.slow
 def test_a_message_of_a_restored_database_is_known_for_a_new_one(tmp_path):
     """Receivers drop what has an id that they have seen."""
     first, restored = tmp_path / "first", tmp_path / "restored"
@@ -126,6 +129,7 @@ def test_a_message_of_a_restored_database_is_known_for_a_new_one(tmp_path):
         assert len(set(ids)) == len(ids) == 2 and all("." not in one for one in ids)
 
 
+@pytest.mark.slow
 def test_a_receiver_says_when_to_come_again(tmp_path):
     data = tmp_path / "data"
     with Receiver() as receiver, Server(data, ["--private-webhooks"]) as visitor:
@@ -140,6 +144,7 @@ def test_a_receiver_says_when_to_come_again(tmp_path):
         assert one["state"] == "pending" and 3600 <= (due - created).total_seconds() < 3660
 
 
+@pytest.mark.slow
 def test_an_answer_without_an_end_holds_up_nobody(tmp_path):
     data = tmp_path / "data"
     with Receiver(dribbles=True) as receiver, Server(data, ["--private-webhooks"]) as visitor:

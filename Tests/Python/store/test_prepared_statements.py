@@ -56,6 +56,7 @@ def test_a_label_cycle_prepares_no_statement(preparations):
     assert sum(many) - sum(few) < CYCLES / 2, (few, many)
 
 
+@pytest.mark.slow
 def test_sqlite_does_not_prepare_a_statement_again_for_its_bound_values(preparations):
     """The search binds a pattern of LIKE, for which even Debian's version would plan anew."""
     assert preparations(search_people, CYCLES).automatic < CYCLES / 2

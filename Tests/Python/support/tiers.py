@@ -22,7 +22,7 @@ def pytest_configure(config):
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
     """Runs before `-m` selects the tests."""
     for cases in _cases_by_function(items):
         pairs = _database_pairs(cases)
@@ -34,6 +34,9 @@ def pytest_collection_modifyitems(items):
                 on_sqlite.add_marker(pytest.mark.slow(release=True))
     if not (IS_WHOLE or SLOWED):
         items[:] = [item for item in items if not _is_for_release(item)]
+        has_whole_files = not any("::" in argument for argument in config.args)
+        if has_whole_files:
+            _require_quick_cases(items)
 
 
 def _cases_by_function(items) -> list[list]:
@@ -65,3 +68,16 @@ def _slow_variants(cases, postgres_repeats) -> list:
         return postgres_repeats
     quick_ids = mark.args or [_case_id(cases[0])]
     return [case for case in cases if _case_id(case) not in quick_ids]
+
+
+def _require_quick_cases(items) -> None:
+    """Refuses a file without a case in `make test`, and an ID in `slow_variants` that no case has."""
+    quick = [item for item in items if not item.get_closest_marker("slow")]
+    files = {item.path for item in items} - {item.path for item in quick}
+    mistakes = [f"every test in {file.name} is slow" for file in sorted(files)]
+    for cases in _cases_by_function(items):
+        mark = cases[0].get_closest_marker("slow_variants")
+        unknown_ids = set(mark.args if mark else []) - {_case_id(case) for case in cases}
+        mistakes += [f"{cases[0].originalname} has no case {name}" for name in sorted(unknown_ids)]
+    if mistakes:
+        raise pytest.UsageError("; ".join(mistakes))
