@@ -107,19 +107,20 @@ def _row_argument(row: int | tuple[str, int] | None, inputs: Inputs, command: Co
         report = measure.run()
         splits = [part["split"] for part in report["inputs"]]
         if report["settings"]["columns"]["split"] and len(splits) > 1:
-            return _row_within_split(split, position, measure)
+            return _row_within_split(split, position, command.copy_as("clean"))
     if split is None and len(splits) > 1:
         raise TypeError(f"there are several splits; name one, as in row=({splits[0]!r}, {row})")
     return f"{split or splits[0]}:{position}"
 
 
-def _row_within_split(split: str | None, position: int, measure: Command) -> str:
+def _row_within_split(split: str | None, position: int, clean: Command) -> str:
     """Convert a position in a table with a split column to `--row`, which counts within the split."""
     # The cleaning plan is the only output that lists every row's split.
-    plan_file = measure.folder / "plan.csv"
-    measure.add_paths(clean_plan=plan_file)
-    measure.run()
-    plan = parse_table(measure.read(plan_file))
+    plan_file = clean.folder / "plan.csv"
+    clean.add_paths(plan=plan_file)
+    clean.add_options(json="-")
+    clean.run()
+    plan = parse_table(clean.read(plan_file))
     rows = list(zip(plan["split"], plan["position"], strict=True))
     found = next((name for name, other in rows if other == position and split in (None, name)), None)
     if found is None:
