@@ -72,7 +72,6 @@ def log_in_with(page, person: str, destination: str) -> None:
     page.wait_for_url(f"**{destination}")
 
 
-@pytest.mark.slow
 def test_an_invitation_is_accepted_and_the_account_stays(service, open_page):
     guest = open_page()
     join(guest, service.invitation(), "a-1")
@@ -95,7 +94,6 @@ def test_an_invitation_is_accepted_and_the_account_stays(service, open_page):
     assert names.count("Ada Lovelace") == 1
 
 
-@pytest.mark.slow
 def test_who_is_not_known_is_told_what_to_do(service, open_page):
     page = open_page()
     page.expected.append("403")
@@ -118,7 +116,6 @@ def test_who_says_no_at_the_provider_comes_back(service, open_page):
     expect(page.get_by_role("link", name="Back to the log-in page")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_an_answer_is_good_once_and_for_one_browser(service, open_page):
     page = open_page()
     page.goto("/login")
@@ -237,7 +234,6 @@ def test_a_client_without_a_secret_is_known_by_its_verifier(open_page, tmp_path)
         assert json.load(refusal.value)["error"] == "invalid_grant"
 
 
-@pytest.mark.slow
 def test_a_token_that_is_over_proves_nothing(service, open_page, tmp_path):
     provider = Provider(free_ports(1)[0], tmp_path / "log", "--token-max-age", "-600")
     with provider, Service(tmp_path / "data", provider, "--oidc-sign-up") as own:
@@ -249,7 +245,6 @@ def test_a_token_that_is_over_proves_nothing(service, open_page, tmp_path):
         assert "claim exp" in Path(own.server.log.name).read_text()
 
 
-@pytest.mark.slow
 def test_of_a_provider_for_all_only_the_named_organisations_come(open_page, tmp_path):
     provider = Provider(free_ports(1)[0], tmp_path / "log", module="support.tenant_provider")
     with provider:
@@ -271,7 +266,6 @@ def test_of_a_provider_for_all_only_the_named_organisations_come(open_page, tmp_
             assert "--oidc-tenants" in Path(own.server.log.name).read_text()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("database", ["postgres"], indirect=True)
 def test_another_server_process_goes_on_with_a_login(provider, tmp_path, database, monkeypatch):
     monkeypatch.setenv("QUORUM_OIDC_SECRET", "any")
