@@ -33,7 +33,7 @@ package func buildApplication(
             configuration: .init(
                 additionalChannelHandlers: [ClientCloseHandler()], idleTimeout: .seconds(settings.idleSeconds))),
         configuration: ApplicationConfiguration(address: .hostname(settings.host, port: settings.port)),
-        services: work.services + [feed],
+        services: (work.services + [feed]).map { NamedService($0) },
         onServerRunning: { channel in onRunning(channel.localAddress?.port ?? settings.port) },
         logger: logger)
 }

@@ -68,12 +68,8 @@ extension WorkerSettings {
 
     /// Runs the services until the process receives SIGTERM or SIGINT.
     package func run(_ services: [any Service], logger: Logger) async throws {
-        // The default name describes everything that a service holds, by reflection.
-        let named = services.map {
-            ServiceGroupConfiguration.ServiceConfiguration(service: $0, serviceName: "\(type(of: $0))")
-        }
         var configuration = ServiceGroupConfiguration(
-            services: named, gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+            services: services.map { NamedService($0) }, gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
         configuration.maximumGracefulShutdownDuration = shutdownDeadline
         configuration.maximumCancellationDuration = .seconds(10)
         try await ServiceGroup(configuration: configuration).run()
