@@ -49,7 +49,7 @@ package enum CoNLLFile {
             status.st_mode & S_IFMT == S_IFREG,
             let start = try? TableReader.readStart(path, length: examinedBytes, encoding: nil)
         else { return false }
-        guard !needsTags || mayHaveTags(start) else { return false }
+        guard !needsTags || TaggedLines.mayBe(in: start) else { return false }
         let sentences = parse(start).sentences
         if needsTags { return hasEntityTags(start) && (sentences.count > 1 || DataFile.Format(path: path) == nil) }
         let lines = Array(sentences.joined())
@@ -68,25 +68,13 @@ package enum CoNLLFile {
 
     /// Whether the start of a file has a token and a tag such as `B-PER` or `O` on each line.
     package static func hasEntityTags(_ start: String) -> Bool {
-        guard mayHaveTags(start) else { return false }
+        guard TaggedLines.mayBe(in: start) else { return false }
         let sentences = parse(start).sentences
         let lines = Array(sentences.joined())
         guard lines.count > sentences.count, let field = tagFields(in: lines).last else { return false }
         let tags = lines.compactMap { $0.dropFirst(field).first }
         // Without blank lines it could be a table, of blood groups for example.
         return sentences.count > 1 || tags.contains("O") && tags.contains { $0.hasPrefix("B-") || $0.hasPrefix("I-") }
-    }
-
-    /// A quick test that rules out most tables: whether many lines have a word that is a capital, or one and a hyphen.
-    private static func mayHaveTags(_ text: String) -> Bool {
-        let lines = Array(text.utf8).split { $0 == 0x0A || $0 == 0x0D }.filter { $0.first != UInt8(ascii: "#") }
-        let tagged = lines.count { line in
-            line.indices.dropFirst().contains { index in
-                (0x41...0x5A).contains(line[index]) && line[index - 1] <= 0x20
-                    && (index + 1 == line.endIndex || line[index + 1] <= 0x20 || line[index + 1] == UInt8(ascii: "-"))
-            }
-        }
-        return 4 * tagged >= lines.count
     }
 
     private static func nameParts(_ path: String) -> [String] {

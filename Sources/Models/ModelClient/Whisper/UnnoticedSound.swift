@@ -42,9 +42,7 @@ struct UnnoticedSound {
 
     private static func quietFrames(of waveform: Waveform) -> [Range<Double>] {
         let length = max(1, Int(frameSeconds * Double(waveform.sampleRate)))
-        let powers = stride(from: 0, to: waveform.samples.count, by: length).map { first in
-            waveform.samples[first...].prefix(length).reduce(0) { $0 + $1 * $1 } / Float(length)
-        }
+        let powers = waveform.powers(frameLength: length)
         guard !powers.isEmpty else { return [] }
         let threshold = max(minPower, minPowerRatio * powers.sorted()[powers.count / 20])
         return powers.indices.filter { powers[$0] < threshold }.map {

@@ -24,10 +24,9 @@ struct TableLayoutTests {
         ])
     func header(text: String) throws {
         let table = try scratch.read("x.csv", text)
-        #expect(
-            table.names.dropFirst()
-                == text.prefix { $0 != "\n" }.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
-                .dropFirst())
+        let firstLine = text.prefix { $0 != "\n" }
+        let names = firstLine.split(separator: ",", omittingEmptySubsequences: false).map { String($0) }
+        #expect(table.names.dropFirst() == names.dropFirst())
         #expect(table.rowCount == text.split(separator: "\n").count - 1)
         #expect(table.notes.isEmpty)
     }

@@ -340,9 +340,7 @@ private func withCStrings<Result>(
     var offsets: [Int?] = []
     for string in strings {
         offsets.append(string == nil ? nil : bytes.count)
-        guard let string else { continue }
-        bytes.append(contentsOf: string.utf8.lazy.map(CChar.init(bitPattern:)))
-        bytes.append(0)
+        if let string { bytes += string.utf8CString }
     }
     return bytes.withUnsafeBufferPointer { buffer in
         let pointers = offsets.map { offset in offset.map { buffer.baseAddress! + $0 } } + [nil]
