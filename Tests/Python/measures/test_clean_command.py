@@ -123,6 +123,17 @@ def test_plan_copies_no_data_unless_out_is_given(repeated, tmp_path):
     assert len((tmp_path / "copy/data.jsonl").read_text().splitlines()) == 20
 
 
+def test_a_frozen_version_has_a_plan(texts, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    version = ["--data", texts.data, "--project", texts.name, "--version", "v1"]
+    run_clean(*version, "--plan", "plan.csv")
+    plan = csv.DictReader((tmp_path / "plan.csv").read_text().splitlines())
+    splits = {each["split"]: each["rows"] for each in measure(*version, "--checks", "none")["inputs"]}
+    assert [(line["split"], int(line["position"]), line["to"]) for line in plan] == [
+        (split, position, split) for split, rows in splits.items() for position in range(rows)]
+    assert [path.name for path in tmp_path.iterdir()] == ["plan.csv"]
+
+
 def test_json_says_how_the_data_was_read(repeated):
     done = run_clean(repeated, "--json", "-", "--progress")
     ours, measured = json.loads(done.stdout), measure(repeated, "--checks", "none")
