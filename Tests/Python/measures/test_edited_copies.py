@@ -110,10 +110,10 @@ def test_scripts_without_spaces(letters, tmp_path):
 @pytest.mark.slow
 def test_a_system_prompt_makes_no_twins_and_hides_none(tmp_path):
     random = Random(3)
-    system, prompts = sentences(random, 1, 80, 80)[0], sentences(random, 1300)
-    train = prompts[300:] + [edited(random, prompt) for prompt in prompts[:20]]
+    system, prompts = sentences(random, 1, 80, 80)[0], sentences(random, 600)
+    train = prompts[200:] + [edited(random, prompt) for prompt in prompts[:20]]
     (data := tmp_path / "data").mkdir()
-    for name, rows in {"train": train, "test": prompts[:300]}.items():
+    for name, rows in {"train": train, "test": prompts[:200]}.items():
         chats = [{"messages": turns(f"{system} {row}", sentences(random, 1)[0], system=None)} for row in rows]
         (data / f"{name}.jsonl").write_text("".join(json.dumps(chat) + "\n" for chat in chats))
     check, rows = listed(data)
@@ -135,10 +135,10 @@ def test_texts_agree_with_brute_force(tmp_path):
     assert counts["uncovered_rows"] == sum(len(word_pairs(text)) < 4 for text in test)
 
 
-@pytest.mark.parametrize("size", [2000, 40_000], ids=["exhaustive", "indexed"])
-def test_table_rows_agree_with_brute_force(size, tmp_path):
+@pytest.mark.parametrize("size, answers", [(500, 8), (40_000, 12)], ids=["exhaustive", "indexed"])
+def test_table_rows_agree_with_brute_force(size, answers, tmp_path):
     random = numpy.random.default_rng(5)
-    table = pandas.DataFrame(random.integers(0, 12, (size + 1000, 8)), columns=[f"answer_{n}" for n in "abcdefgh"])
+    table = pandas.DataFrame(random.integers(0, answers, (size + 1000, 8)), columns=[f"answer_{n}" for n in "abcdefgh"])
     table["answer_a"] = "kind " + table["answer_a"].astype(str)
     train, test = table[1000:], table[:1000]
     check = result(write_splits(tmp_path / "data", train=train, test=test))
@@ -163,12 +163,13 @@ def templated(random, count):
 def test_templated_texts_pass_and_the_report_shows_their_twins(tmp_path):
     random = Random(6)
     data = write_splits(tmp_path / "data", train=texts(templated(random, 20_000)), test=texts(templated(random, 500)))
-    check = result(data)
+    report = measure(data, "--checks", LEAKS)
+    check = report["checks"][0]
     counts = check["values"]["pairs"][0]
     assert check["verdict"] == "pass" and counts["close_rows"] > 100
     assert counts["by_chance"] == pytest.approx(counts["close_rows"], rel=0.2)
     sentence = f"{counts['close_rows']} of 500 test rows have a close twin in train; the rate within train predicts"
-    assert sentence in measure(data, "--checks", LEAKS)["notes"][-1]
+    assert sentence in report["notes"][-1]
 
 
 @pytest.mark.slow
@@ -202,14 +203,14 @@ def test_edited_duplicates_in_train_excuse_no_leak(share, length, leaked, verdic
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("leaked, verdict", [(30, "warn"), (80, "fail")])
+@pytest.mark.parametrize("leaked, verdict", [(12, "warn"), (32, "fail")])
 def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
     """Many rows also have a twin by chance, which differs in three of the 16 cells."""
-    table = measurements(1, 5000, 16)
-    table.iloc[3000:, 3:] = table.iloc[:2000, 3:].to_numpy()
+    table = measurements(1, 1500, 16)
+    table.iloc[900:, 3:] = table.iloc[:600, 3:].to_numpy()
     table = table.sample(frac=1, random_state=0)
-    test, train = table[:1000], table[1000:]
-    train = pandas.concat([train, with_changed_cells(pandas.concat([train[:600], test[:leaked]]), 1)])
+    test, train = table[:400], table[400:]
+    train = pandas.concat([train, with_changed_cells(pandas.concat([train[:165], test[:leaked]]), 1)])
     check, rows = listed(write_splits(tmp_path / "data", train=train, test=test))
     assert (check["verdict"], positions(rows, "test")) == (verdict, set(range(leaked)))
     assert check["examples"][0]["text"].startswith("gauge_")
@@ -220,15 +221,15 @@ def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
 def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, tmp_path):
     random = Random(14)
     if kind == "texts":
-        table = texts([edited(random, text, 0.03) for text in sentences(random, 300, 30, 40) * 12])
+        table = texts([edited(random, text, 0.03) for text in sentences(random, 100, 30, 40) * 12])
     else:
-        table = pandas.concat([measurements(1, 300, 10)] * 12).assign(
-            source=[f"run {row // 300}" for row in range(3600)]
+        table = pandas.concat([measurements(1, 100, 10)] * 12).assign(
+            source=[f"run {row // 100}" for row in range(1200)]
         )
     table = table.sample(frac=1, random_state=0)
-    report = measure(write_splits(tmp_path / "data", train=table[500:], test=table[:500]), "--checks", LEAKS)
+    report = measure(write_splits(tmp_path / "data", train=table[170:], test=table[:170]), "--checks", LEAKS)
     assert [(each["severity"], each["rows"], each["repair"]) for each in report["problems"]] == [
-        ("warn", 500, "leaves")
+        ("warn", 170, "leaves")
     ]
 
 
@@ -245,20 +246,23 @@ def test_a_template_does_not_fail_where_chance_leaves_single_twins(fillers, tmp_
 @pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (30, "fail")])
 def test_the_columns_beside_a_text_are_searched_too(leaked, verdict, tmp_path):
     test = measurements(1, 500)
-    splits = {"train": pandas.concat([measurements(2, 2000), with_changed_cells(test[:leaked], 1)]), "test": test}
+    splits = {"train": pandas.concat([measurements(2, 600), with_changed_cells(test[:leaked], 1)]), "test": test}
     commented = {name: table.assign(text=sentences(Random(name), len(table))) for name, table in splits.items()}
     assert result(write_splits(tmp_path / "data", **commented))["verdict"] == verdict
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("size", [3000, 10_000, 30_000])
-def test_a_dense_table_passes_however_many_rows_have_a_twin_by_chance(size, tmp_path):
+@pytest.mark.parametrize(
+    "size, held_out", [(3000, 1000), (10_000, 4500), (30_000, 1000)], ids=["exhaustive", "indexed", "large"]
+)
+def test_a_dense_table_passes_however_many_rows_have_a_twin_by_chance(size, held_out, tmp_path):
     """Five columns follow from one size, as the weight, the price and the dimensions of a stone do."""
     random = numpy.random.default_rng(size)
-    weights = random.lognormal(0, 0.5, (size + 1000, 1))
-    table = pandas.DataFrame((weights * random.normal(1, 0.005, (size + 1000, 5))).round(4)).add_prefix("extent_")
-    table = table.join(pandas.DataFrame(random.integers(0, 8, (size + 1000, 4))).add_prefix("grade_"))
-    data = write_splits(tmp_path / "data", train=table[1000:], test=table[:1000])
+    count = size + held_out
+    weights = random.lognormal(0, 0.5, (count, 1))
+    table = pandas.DataFrame((weights * random.normal(1, 0.005, (count, 5))).round(4)).add_prefix("extent_")
+    table = table.join(pandas.DataFrame(random.integers(0, 8, (count, 4))).add_prefix("grade_"))
+    data = write_splits(tmp_path / "data", train=table[held_out:], test=table[:held_out])
     assert [check["verdict"] for check in measure(data, "--checks", f"{LEAKS},{DUPLICATES}")["checks"]] == ["pass"] * 2
 
 
@@ -334,7 +338,7 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
 @pytest.mark.slow
 def test_the_warning_about_altered_copies_spells_its_options_for_python(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_SURFACE", "python")
-    said = clean(leaking_texts(tmp_path, 2000), "--out", tmp_path / "out")
+    said = clean(leaking_texts(tmp_path, 200), "--out", tmp_path / "out")
     assert f"add drop='{LEAKS}', and join_similar=True for" in said
 
 
@@ -405,31 +409,29 @@ def test_a_search_beyond_its_limit_says_so_and_calls_no_leak_small(tmp_path):
     data = leaking_texts(tmp_path, 2000, leaked=200)
     (tmp_path / "limits.yaml").write_text("leakage.neighbours: {max_comparisons: 300000000}")
     limited = (data, "--checks", LEAKS, "--thresholds", tmp_path / "limits.yaml")
-    check = measure(*limited)["checks"][0]
+    text = said(*limited, "--json", tmp_path / "report.json")
+    check = json.loads((tmp_path / "report.json").read_text())["checks"][0]
     searched = check["values"]["pairs"][0]["of_rows"]
     assert check["verdict"] == "fail" and check["values"]["is_sample"] and 200 < searched < 600
-    assert f"Not searched, to save time: edited copies across splits in {1000 - searched} of 1,000 rows." in said(
-        *limited
-    )
-    assert "200 of 1,000 test rows" in said(*limited, "--thorough") and "Not searched" not in said(
-        *limited, "--thorough"
-    )
+    assert f"Not searched, to save time: edited copies across splits in {1000 - searched} of 1,000 rows." in text
+    thorough = said(*limited, "--thorough")
+    assert "200 of 1,000 test rows" in thorough and "Not searched" not in thorough
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["texts", "table"])
 def test_threads_row_order_and_parts_change_nothing(kind, tmp_path):
+    """The table's controls are a sample, and it is searched by an index, although each part alone would not be."""
     random = Random(13)
     if kind == "texts":
         test, train = sentences(random, 400), sentences(random, 3000)
         test, train = texts(test), texts(train + [edited(random, text) for text in test[:20] * 2 + train[:100]])
     else:
-        test, train = measurements(1, 400, 10), measurements(2, 3000, 10)
-        train = pandas.concat([train, with_changed_cells(pandas.concat([test[:20], test[:20], train[:100]]), 1)])
+        test, train = measurements(1, 600, 10), measurements(2, 16_000, 10)
+        train = pandas.concat([train, with_changed_cells(pandas.concat([test[:20], test[:20], train[:500]]), 1)])
     both = ("--checks", f"{LEAKS},{DUPLICATES}")
-    checks, _ = measure_both_ways(
-        tmp_path, {"train": train.sample(frac=1, random_state=1), "test": test}, *both, suffix=".csv"
-    )
+    shuffled = {"train": train.sample(frac=1, random_state=1), "test": test}
+    checks, _ = measure_both_ways(tmp_path, shuffled, *both, parts=2, buckets=2, suffix=".csv")
     assert checks[LEAKS]["values"]["pairs"][0]["close_rows"] == 20 and checks[DUPLICATES]["verdict"] == "warn"
     ordered = measure(write_splits(tmp_path / "data", train=train, test=test), *both, "--threads", 1)
     assert {check["id"]: check["values"] for check in ordered["checks"]} == {
