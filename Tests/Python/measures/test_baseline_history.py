@@ -274,25 +274,31 @@ def test_an_update_needs_a_baseline_and_a_reason(tmp_path):
         assert words in run(data, *options, expect=(2,)).stderr
 
 
-def new(tmp_path, first, second, *options, gate="new"):
-    """The reasons why the second version fails after the first."""
+def gate_after(tmp_path, first, *options):
+    """Writes a baseline, and returns a function that gives the reasons why a second version fails against it."""
     run(write(first, tmp_path / "data.csv"), *options, "--write-baseline", tmp_path / "first.json")
-    second = write(second, tmp_path / "data.csv")
-    return outcome(second, "--compare", tmp_path / "first.json", "--fail-on", gate, *options)[1]
+
+    def new(second, gate="new"):
+        data = write(second, tmp_path / "data.csv")
+        return outcome(data, "--compare", tmp_path / "first.json", "--fail-on", gate, *options)[1]
+
+    return new
 
 
 def test_appended_rows_are_judged_in_any_order_without_a_history(tmp_path):
     first = pandas.concat(trips(day) for day in (0, 1, 2, 3, 4, 7, 8, 9, 10, 11))
     sound, broken = (pandas.concat([first, trips(14).eval(f"price = price * {factor}")]) for factor in (1, 1.609))
-    assert not new(tmp_path, first, sound.sample(frac=1, random_state=1), *QUICK)
-    reasons = new(tmp_path, first, broken.sample(frac=1, random_state=1), *QUICK)
+    new = gate_after(tmp_path, first, *QUICK)
+    assert not new(sound.sample(frac=1, random_state=1))
+    reasons = new(broken.sample(frac=1, random_state=1))
     assert "'price' has shifted in the new rows" in reasons["changes.distributions"]
 
 
 @pytest.mark.slow
 def test_a_few_appended_rows_are_no_shift(tmp_path):
     first = trips(0, rows=3000)
-    assert not any(new(tmp_path, first, pandas.concat([first, trips(1)[:rows]]), *QUICK) for rows in (1, 2, 5, 20))
+    new = gate_after(tmp_path, first, *QUICK)
+    assert not any(new(pandas.concat([first, trips(1)[:rows]])) for rows in (1, 2, 5, 20))
 
 
 @pytest.mark.slow_variants
@@ -309,20 +315,22 @@ def test_a_few_appended_rows_are_no_shift(tmp_path):
 )
 def test_what_must_change_is_no_shift(tmp_path, columns):
     first, second = (trips(day)[["price", "depot"]].assign(**columns(day, numpy.arange(400))) for day in (0, 1))
-    assert not new(tmp_path, first, second)
+    new = gate_after(tmp_path, first)
+    assert not new(second)
 
 
 @pytest.mark.parametrize(
-    ("name", "before", "after"),
+    ("name", "draw", "change"),
     [
         ("birth_year", lambda random: random.integers(1950, 2000, 400), lambda values: values + 40),
         ("calls_per_day", lambda random: random.integers(0, 30, 400), lambda values: values * 7),
         ("score", lambda random: numpy.sort(random.random(400)), lambda values: values * 2),
     ],
 )
-def test_a_feature_that_resembles_those_is_still_judged(tmp_path, name, before, after):
-    first, second = (before(numpy.random.default_rng(seed)) for seed in (0, 1))
-    reasons = new(tmp_path, trips(0).assign(**{name: first}), trips(1).assign(**{name: after(second)}), *QUICK)
+def test_a_feature_that_resembles_those_is_still_judged(tmp_path, name, draw, change):
+    first, second = (draw(numpy.random.default_rng(seed)) for seed in (0, 1))
+    new = gate_after(tmp_path, trips(0).assign(**{name: first}), *QUICK)
+    reasons = new(trips(1).assign(**{name: change(second)}))
     assert f"'{name}' has shifted" in reasons["changes.distributions"]
 
 
@@ -339,10 +347,11 @@ def test_the_first_day_of_a_month_is_no_batch_but_another_unit_is(tmp_path):
 def test_single_outliers_and_constant_columns_are_new_only_if_named(tmp_path):
     first = trips(0, rows=3000)[["distance", "price"]].assign(extra=lambda day: day.index == 5)
     second = first.assign(price=first["price"].mask(first.index == 7, 90_123), extra=False)
-    assert not new(tmp_path, first, second)
-    assert "integrity.numbers" in new(tmp_path, first, second, gate="integrity:new")
+    new = gate_after(tmp_path, first)
+    assert not new(second)
+    assert "integrity.numbers" in new(second, gate="integrity:new")
     in_cents = first.assign(price=first["price"].mask(first.index < 10, first["price"] * 10_000))
-    assert "integrity.numbers" in new(tmp_path, first, in_cents)
+    assert "integrity.numbers" in new(in_cents)
 
 
 @pytest.mark.slow
@@ -369,8 +378,9 @@ def test_one_short_stretch_without_a_change_is_not_new_but_a_long_one_is(tmp_pat
         values[300 : 300 + stuck] = values[300]
         return pandas.DataFrame({"time": pandas.date_range("2026-03-01", periods=1000, freq="min"), "heat": values})
 
-    assert "integrity.series" not in new(tmp_path, readings(1, 0), readings(2, 30))
-    assert "integrity.series" in new(tmp_path, readings(1, 0), readings(2, 200))
+    new = gate_after(tmp_path, readings(1, 0))
+    assert "integrity.series" not in new(readings(2, 30))
+    assert "integrity.series" in new(readings(2, 200))
 
 
 @pytest.mark.slow_variants
@@ -378,7 +388,8 @@ def test_one_short_stretch_without_a_change_is_not_new_but_a_long_one_is(tmp_pat
 def test_a_shuffled_column_is_found_whatever_its_name(tmp_path, name):
     first = trips(0)[["note"]].assign(**{name: trips(0)["depot"], "lang": "en"})
     second = first.assign(**{name: first[name].sample(frac=1, random_state=1).to_numpy()})
-    assert f"as before except in '{name}'" in new(tmp_path, first, second, *QUICK)["changes.distributions"]
+    new = gate_after(tmp_path, first, *QUICK)
+    assert f"as before except in '{name}'" in new(second)["changes.distributions"]
 
 
 @pytest.mark.slow

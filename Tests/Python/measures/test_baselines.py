@@ -167,16 +167,20 @@ def test_other_patients_are_no_shift_but_another_unit_is(tmp_path):
     assert "'weight'" in new(write(visits(2, 2.2), tmp_path / "pounds.csv"), old)["changes.distributions"]
 
 
+def leaking(folder, leaked, others):
+    train, unseen = orders(1, 1000), orders(2, 300, 10_000)
+    return write_splits(folder, train=train, test=pandas.concat([train[:leaked], unseen[:others]]))
+
+
+@pytest.fixture(scope="module")
+def known_leak(tmp_path_factory):
+    return baseline(leaking(tmp_path_factory.mktemp("leak") / "data", 40, 160))
+
+
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("leaked, others, has_grown", [(44, 176, False), (41, 159, True), (52, 208, True)])
-def test_a_known_leak_may_grow_only_a_little_and_with_its_split(tmp_path, leaked, others, has_grown):
-    train, unseen = orders(1, 1000), orders(2, 300, 10_000)
-
-    def data(name, leaked, others):
-        return write_splits(tmp_path / name, train=train, test=pandas.concat([train[:leaked], unseen[:others]]))
-
-    old = baseline(data("old", 40, 160))
-    assert ("leakage.exact_overlap" in new(data("new", leaked, others), old)) == has_grown
+def test_a_known_leak_may_grow_only_a_little_and_with_its_split(tmp_path, known_leak, leaked, others, has_grown):
+    assert ("leakage.exact_overlap" in new(leaking(tmp_path, leaked, others), known_leak)) == has_grown
 
 
 @pytest.mark.slow
@@ -198,8 +202,8 @@ def test_a_known_finding_hides_no_other(tmp_path, kind):
 
 @pytest.mark.slow
 def test_changes_count_only_where_the_gate_asks(tmp_path):
-    old = baseline(version(tmp_path / "old"))
-    data = version(tmp_path / "new", lambda table: table.drop(columns="fee"))
+    old = baseline(version(tmp_path / "old", rows=200))
+    data = version(tmp_path / "new", lambda table: table.drop(columns="fee"), rows=200)
     text = run(data, *QUICK, "--compare", old, expect=(0,)).stdout
     assert "the data has changed since" in text and "changes.columns: fail  the column 'fee' is gone" in text
     for gate, status in [("changes", 1), ("new:fail", 1), ("changes.rows", 0), ("leakage:new", 0), ("warn", 0)]:
@@ -210,7 +214,7 @@ def test_changes_count_only_where_the_gate_asks(tmp_path):
 
 @pytest.mark.slow
 def test_settings_name_a_baseline_before_it_exists(tmp_path):
-    data = version(tmp_path / "data", lambda table: table.assign(age=table["age"].mask(table.index == 0, 200)))
+    data = version(tmp_path / "data", lambda rows: rows.assign(age=rows["age"].mask(rows.index == 0, 200)), rows=300)
     rules = {
         "data": "data",
         "checks": "rules",
