@@ -1,5 +1,6 @@
 """Harmless findings do not warn, the harmful ones beside them still do, and a report leads with the rows."""
 
+import json
 import random
 import re
 import shlex
@@ -74,11 +75,11 @@ def test_one_cause_gives_one_alarm_and_a_command_that_repairs_it(tmp_path):
     train, test, validation = (examples("text", 60, seed) for seed in (1, 2, 3))
     options = [*split_options(tmp_path / "my data", train + test[:5] + validation[:2], test),
                "--validation", save(validation, tmp_path / "validation.jsonl")]
-    found = by_id(measure(*options))
+    output = run(*options, "--json", tmp_path / "report.json").stdout
+    found = by_id(json.loads((tmp_path / "report.json").read_text()))
     assert found["leakage.exact_overlap"]["summary"].endswith("in train; 2 of 60 validation rows are also in train")
     assert {found[name]["cause"] for name in ("leakage.near_overlap", "leakage.ngram")} == {"leakage.exact_overlap"}
     run(*options, "--fail-on", "leakage.near_overlap", expect=(1,))
-    output = run(*options).stdout
     assert output.count("\nFAIL") == output.count("[leakage.copies]") == 1
     assert "stats.columns" not in output and "the examples are texts" in output
     assert "stats.columns" in run(*options, "--all").stdout

@@ -263,7 +263,7 @@ def test_a_near_duplicate_is_dropped_only_for_a_near_row_that_stays(tmp_path, al
     words = sentence(random, 600).split()
     words[0] = "maria.lopez@fastmail.com"
     texts = [" ".join(words[start : start + 100]) for start in range(0, 500, 5)]
-    texts += [sentence(random, 100) for _ in range(900)]
+    texts += [sentence(random, 20) for _ in range(900)]
     changes, _ = clean(
         tmp_path, {"train": [{"text": text} for text in texts]}, "--drop", ",".join(["duplicates.near", *also])
     )

@@ -127,7 +127,8 @@ def test_it_never_fails_drops_or_relabels(check, tmp_path):
 
 
 def test_a_job_in_parts_says_that_it_did_not_run(tmp_path):
-    report = Job(tmp_path / "job").start(*write_parts(tmp_path, {"train": NOISY}, 2), *OPTIONS).finish().report()
+    parts = write_parts(tmp_path, {"train": NOISY}, 2)
+    report = Job(tmp_path / "job").start(*parts, *OPTIONS, "--buckets", 1).finish().report()
     assert report["checks"][0]["verdict"] == "skipped" and "only on one machine" in report["checks"][0]["summary"]
     assert [gap["cause"] for gap in report["checks"][0]["not_searched"]] == ["distributed_job"]
 

@@ -52,11 +52,12 @@ def test_naming_an_observation_promotes_it(dearer, options):
 
 
 @pytest.mark.slow
-def test_a_run_that_an_observation_stops_says_which(dearer):
-    done = run(dearer, "--fail-on", "warn", expect=(1,))
+def test_a_run_that_an_observation_stops_says_which(dearer, tmp_path):
+    done = run(dearer, "--fail-on", "warn", "--json", tmp_path / "report.json", expect=(1,))
     assert "--fail-on stops the run at the observation drift." in done.stdout.splitlines()[0]
     assert "failed: drift.columns" in done.stderr
-    assert all(failure["observation"] for failure in measure(dearer, "--fail-on", "warn")["gate"]["failures"])
+    gate = json.loads((tmp_path / "report.json").read_text())["gate"]
+    assert all(failure["observation"] for failure in gate["failures"])
 
 
 @pytest.mark.slow

@@ -39,22 +39,22 @@ def findings(report):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "suffix, identifier", [("csv", "id"), ("csv", "number"), ("jsonl", "id"), ("parquet", "number")])
-@pytest.mark.parametrize("positions", [(60, 61), (0, 45), (20, *range(60, 200))])
-def test_a_leak_is_found_as_without_them(tmp_path, suffix, identifier, positions):
-    expected = measure(write(table(identifier), tmp_path / f"plain.{suffix}"), *CHECKS)
-    padded = with_empty_rows(table(identifier), *positions).reset_index(drop=True)
-    report = measure(write(padded, tmp_path / f"padded.{suffix}"), *CHECKS)
-    assert findings(report) == findings(expected)
-    assert report["verdict"] == "fail" and any("5 of 15 test rows" in summary for _, _, summary in findings(report))
-    assert any(f"{len(positions)} empty rows were left out" in note for note in report["notes"])
+def test_a_leak_is_found_as_without_them(tmp_path, suffix, identifier):
+    expected = findings(measure(write(table(identifier), tmp_path / f"plain.{suffix}"), *CHECKS))
+    assert any("5 of 15 test rows" in summary for _, _, summary in expected)
+    for positions in [(60, 61), (0, 45), (20, *range(60, 200))]:
+        padded = with_empty_rows(table(identifier), *positions).reset_index(drop=True)
+        report = measure(write(padded, tmp_path / f"padded.{suffix}"), *CHECKS)
+        assert (report["verdict"], findings(report)) == ("fail", expected), positions
+        assert any(f"{len(positions)} empty rows were left out" in note for note in report["notes"]), positions
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("ending", ['"","","","",""\n' * 2, " , ,,,\n" * 2, "Total,,291000,,\n,,,,\n,,,,\n"])
-def test_as_spreadsheets_write_them(tmp_path, ending):
+def test_as_spreadsheets_write_them(tmp_path):
     expected = measure(write(table(), tmp_path / "plain.csv"), *CHECKS)
-    (tmp_path / "saved.csv").write_text((tmp_path / "plain.csv").read_text() + ending)
-    assert findings(measure(tmp_path / "saved.csv", *CHECKS)) == findings(expected)
+    for ending in ['"","","","",""\n' * 2, " , ,,,\n" * 2, "Total,,291000,,\n,,,,\n,,,,\n"]:
+        (tmp_path / "saved.csv").write_text((tmp_path / "plain.csv").read_text() + ending)
+        assert findings(measure(tmp_path / "saved.csv", *CHECKS)) == findings(expected), ending
 
 
 def test_stray_rows_without_a_split_do_not_hide_the_leak(tmp_path):

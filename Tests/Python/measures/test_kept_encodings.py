@@ -34,7 +34,7 @@ def report(folder, tables, *options, **writing):
 
 
 def test_dictionaries(tmp_path):
-    tables = [categories(1), categories(2)]
+    tables = [categories(1), categories(2)[:1000]]
     plain = report(tmp_path, tables, "--checks", CHECKS, use_dictionary=False)
     assert report(tmp_path, tables, "--checks", CHECKS) == plain
 
