@@ -42,9 +42,15 @@ SHAPES = {
 }
 
 
-@pytest.fixture(params=SHAPES, ids=lambda name: name.replace(" ", "-"))
+@pytest.fixture(scope="module", params=SHAPES, ids=lambda name: name.replace(" ", "-"))
 def votes(request):
     return simulate(**SHAPES[request.param])[0]
+
+
+@pytest.fixture(scope="module")
+def majority(votes, tmp_path_factory):
+    """The labels and the report of the default method."""
+    return consensus(votes, tmp_path_factory.mktemp("majority"))
 
 
 def assert_same_labels(ours, theirs):
@@ -67,8 +73,8 @@ def assert_same(ours, theirs, tolerance):
 
 
 @pytest.mark.slow_variants
-def test_counts_equal_pandas(votes, tmp_path):
-    table, report = consensus(votes, tmp_path)
+def test_counts_equal_pandas(votes, majority):
+    table, report = majority
     counts = votes.groupby("task").label.value_counts().unstack(fill_value=0)
     assert (table.votes == counts.sum(axis=1)).all() and (table.support == counts.max(axis=1)).all()
     assert numpy.allclose(table.agreement, table.support / table.votes)
@@ -81,8 +87,8 @@ def test_counts_equal_pandas(votes, tmp_path):
 
 
 @pytest.mark.slow
-def test_majority_equals_crowd_kit(votes, tmp_path):
-    table, _ = consensus(votes, tmp_path)
+def test_majority_equals_crowd_kit(votes, majority):
+    table, _ = majority
     assert_same(table, fit("MajorityVote", votes).probabilities, 1e-12)
 
 
@@ -168,17 +174,17 @@ def test_glad_equals_crowd_kit(tmp_path, shape):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("method", METHODS)
-def test_models_come_near_the_truth(tmp_path, method):
+def test_models_come_near_the_truth(tmp_path):
     """Better than single answers, and the models no worse than two percentage points below the majority."""
-    right = {"single": 0, "majority": 0, method: 0}
+    right = dict.fromkeys(["single", *METHODS], 0)
     for seed in range(2):
         votes, truth = simulate(100 + seed, labels=4, answers=(5, 7))
         right["single"] += (votes.label == votes.task.map(truth)).mean() / 2
-        for name in {"majority", method}:
-            table, _ = consensus(votes, tmp_path, "--method", name)
-            right[name] += (table.label == truth[table.index]).mean() / 2
-    assert right[method] > right["single"] + 0.1 and right[method] > right["majority"] - 0.02, right
+        for method in METHODS:
+            table, _ = consensus(votes, tmp_path, "--method", method)
+            right[method] += (table.label == truth[table.index]).mean() / 2
+    for method in METHODS:
+        assert right[method] > right["single"] + 0.1 and right[method] > right["majority"] - 0.02, (method, right)
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ VOTES, _ = simulate(71, tasks=40, workers=5, answers=(3, 5))
 NUMBERS = {task: place for place, task in enumerate(sorted(VOTES.task.unique()), 1)}
 PEOPLE = {worker: place for place, worker in enumerate(sorted(VOTES.worker.unique()), 1)}
 LABELS = sorted(VOTES.label.unique())
+RATINGS = VOTES.assign(label=VOTES.label.map(LABELS.index) + 1)
 
 
 def rows():
@@ -114,19 +115,30 @@ def labels(path, *options):
     return dict(zip(keys, zip(table.label, table.votes, strict=True), strict=True)), done.stdout
 
 
+def plain_labels(votes, folder):
+    save(folder / "plain.csv", votes)
+    return labels(folder / "plain.csv")[0]
+
+
+@pytest.fixture(scope="module")
+def expected(tmp_path_factory):
+    return plain_labels(VOTES, tmp_path_factory.mktemp("votes"))
+
+
+@pytest.fixture(scope="module")
+def expected_ratings(tmp_path_factory):
+    return plain_labels(RATINGS, tmp_path_factory.mktemp("ratings"))
+
+
 @pytest.mark.parametrize("name", TOOLS)
-def test_exports_give_the_labels_of_their_votes(tmp_path, name):
-    save(tmp_path / "plain.csv", VOTES)
-    expected, _ = labels(tmp_path / "plain.csv")
+def test_exports_give_the_labels_of_their_votes(tmp_path, expected, name):
     note = TOOLS[name](tmp_path / name)
     found, said = labels(tmp_path / name)
     assert found == expected and (note or "") in said
 
 
 @pytest.mark.slow
-def test_options_name_columns_of_any_name(tmp_path):
-    save(tmp_path / "plain.csv", VOTES)
-    expected, _ = labels(tmp_path / "plain.csv")
+def test_options_name_columns_of_any_name(tmp_path, expected):
     save(tmp_path / "odd.csv", VOTES.set_axis(["aufgabe", "person", "urteil"], axis=1))
     assert "--task COLUMN" in run(tmp_path / "odd.csv", "--out", tmp_path / "o.csv", expect=2).stderr
     named = ["--task", "aufgabe", "--worker", "person", "--label", "urteil"]
@@ -144,25 +156,22 @@ def test_options_name_columns_of_any_name(tmp_path):
     lambda table: table.assign(label=[f"{label:.{place % 3}f}" for place, label in enumerate(table.label)]).to_csv(),
     lambda table: table.to_csv(),
 ])
-def test_ratings_saved_in_other_ways_give_the_same_labels(tmp_path, change):
-    ratings = VOTES.assign(label=VOTES.label.map(LABELS.index) + 1)
-    save(tmp_path / "plain.csv", ratings)
-    expected, _ = labels(tmp_path / "plain.csv")
-    (tmp_path / "again.csv").write_text(change(ratings.assign(label=ratings.label.astype(float))))
-    assert labels(tmp_path / "again.csv")[0] == expected
+def test_ratings_saved_in_other_ways_give_the_same_labels(tmp_path, expected_ratings, change):
+    (tmp_path / "again.csv").write_text(change(RATINGS.astype({"label": float})))
+    assert labels(tmp_path / "again.csv")[0] == expected_ratings
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("numbers", "expected"), [
+@pytest.mark.parametrize(("numbers", "tasks"), [
     (["1.0", "2.0", "10.0"], ["1", "2", "10"]), (["1.0E+00", "2.0E+00", "1.0E+01"], ["1", "2", "10"]),
     (["１", "2", "10"], ["1", "2", "10"]), (["001", "002", "010"], ["001", "002", "010"]),
     (["12e4", "7", "8"], ["12e4", "7", "8"]), (["1.5", "2", "3"], ["1.5", "2", "3"]),
 ])
-def test_numbers_of_tasks_are_whole_but_codes_are_codes(tmp_path, numbers, expected):
+def test_numbers_of_tasks_are_whole_but_codes_are_codes(tmp_path, numbers, tasks):
     rows = "".join(f"{number},{who},x\n" for number in numbers for who in "ab")
     (tmp_path / "votes.csv").write_text("task,worker,label\n" + rows)
     run(tmp_path / "votes.csv", "--out", tmp_path / "labels.csv")
-    assert sorted(pandas.read_csv(tmp_path / "labels.csv", dtype=str).task) == sorted(expected)
+    assert sorted(pandas.read_csv(tmp_path / "labels.csv", dtype=str).task) == sorted(tasks)
 
 
 @pytest.mark.slow

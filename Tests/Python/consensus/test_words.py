@@ -52,6 +52,11 @@ def transcription(site, policy: str, answers: dict[str, list[str]]) -> dict[str,
     return dict(zip(answers, current_tasks(site.lead, project), strict=True))
 
 
+@pytest.fixture(scope="module")
+def unspaced_tasks(site):
+    return transcription(site, "2/3", UNSPACED)
+
+
 @pytest.mark.parametrize("method", ["rover", "weighted-rover", "classic-rover"])
 def test_each_character_gets_what_most_people_wrote(tmp_path, method):
     labels, report = consensus(votes_of(UNSPACED), tmp_path, "--method", method, "--policy", "2/3")
@@ -59,9 +64,9 @@ def test_each_character_gets_what_most_people_wrote(tmp_path, method):
     assert report["settled"] == len(UNSPACED)
 
 
-def test_a_project_settles_them_without_inventing_spaces(site):
-    tasks = transcription(site, "2/3", UNSPACED)
-    assert {said: (task["consensus"] or {}).get("label") for said, task in tasks.items()} == {s: s for s in UNSPACED}
+def test_a_project_settles_them_without_inventing_spaces(unspaced_tasks):
+    labels = {said: (task["consensus"] or {}).get("label") for said, task in unspaced_tasks.items()}
+    assert labels == {said: said for said in UNSPACED}
 
 
 def test_spaces_beside_characters_are_no_disagreement(site):
@@ -108,10 +113,10 @@ def test_any_text_comes_back_as_it_was_written(tmp_path):
     assert labels.sort_index().label.tolist() == texts
 
 
-def test_the_pages_align_words_as_the_server_does(site):
+def test_the_pages_align_words_as_the_server_does(site, unspaced_tasks):
     align = "({ alignWords }, texts) => alignWords(texts).map((slot) => slot.map((word) => word?.text ?? ''))"
     aligned = call_script("review/alignment.js", align, list(UNSPACED.values()))
-    for (said, task), slots in zip(transcription(site, "2/3", UNSPACED).items(), aligned, strict=True):
+    for (said, task), slots in zip(unspaced_tasks.items(), aligned, strict=True):
         words = site.lead.call("GET", f"/api/v1/tasks/{task['id']}")["words"]
         voted = [slot["candidates"][0]["text"] for slot in words]
         assert [word for slot in slots if (word := max(slot, key=slot.count))] == list(filter(None, voted)), said
