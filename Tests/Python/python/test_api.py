@@ -90,13 +90,17 @@ def test_generated_files_are_up_to_date():
     assert result.returncode == 0, result.stderr
 
 
-def test_every_call_has_its_own_method(api):
-    names = [call["x-name"] for methods in api.get_openapi()["paths"].values() for call in methods.values()]
+@pytest.fixture(scope="module")
+def calls(admin):
+    return [call for methods in CheckedAPI(admin).get_openapi()["paths"].values() for call in methods.values()]
+
+
+def test_every_call_has_its_own_method(calls):
+    names = [call["x-name"] for call in calls]
     assert sorted(names) == [name for name in dir(API) if not name.startswith(("_", "iter_"))]
 
 
-def test_every_paginated_call_has_an_iterator(api):
-    calls = [call for methods in api.get_openapi()["paths"].values() for call in methods.values()]
+def test_every_paginated_call_has_an_iterator(calls):
     paginated = [call for call in calls if '"next"' in json.dumps(call["responses"])]
     assert len(paginated) == sum(name.startswith("iter_") for name in dir(API))
 

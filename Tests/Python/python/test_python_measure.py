@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 
 from support.python_package import PROGRAM, TEST, TRAIN, column, duplicates, each_library, quorum_data
+from support.settings import write_splits
 
 pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 
@@ -25,14 +26,19 @@ def files(splits, tmp_path):
     return {name: tmp_path / f"{name}.csv" for name in splits}
 
 
+@pytest.fixture(scope="module")
+def checks_of_the_command(tmp_path_factory):
+    folder = write_splits(tmp_path_factory.mktemp("data"), train=pd.DataFrame(TRAIN), test=pd.DataFrame(TEST))
+    command = [PROGRAM, "measure", folder, "--json", "-", "--fail-on", "none"]
+    return json.loads(subprocess.check_output(command, env=os.environ | {"QUORUM_SURFACE": "python"}))["checks"]
+
+
 @each_library
-def test_frames_get_the_findings_of_the_command(make, files):
-    command = [PROGRAM, "measure", files["train"].parent, "--json", "-", "--fail-on", "none"]
-    expected = json.loads(subprocess.check_output(command, env=os.environ | {"QUORUM_SURFACE": "python"}))["checks"]
+def test_frames_get_the_findings_of_the_command(make, checks_of_the_command):
     train = make(TRAIN)
     report = quorum_data.measure(train=train, test=make(TEST))
 
-    assert report.to_dict()["checks"] == expected
+    assert report.to_dict()["checks"] == checks_of_the_command
     assert {type(check.rows) for check in report} == {type(train)}
     rows = report["leakage.exact_overlap"].rows
     assert column(rows, "split") == ["train", "test"]
