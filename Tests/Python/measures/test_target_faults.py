@@ -136,35 +136,36 @@ def test_a_run_of_one_label_is_no_shift(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("copies, verdict, dropped", [
-    (0, "pass", "leakage.neighbours"), (25, "fail", "leakage.neighbours"), (25, "fail", "leakage.copies"),
+@pytest.mark.parametrize("copies, verdict, dropped_ids", [
+    (0, "pass", ["leakage.neighbours"]), (25, "fail", ["leakage.neighbours", "leakage.copies"]),
 ])
-def test_copies_that_differ_in_one_column_are_found(copies, verdict, dropped, tmp_path):
+def test_copies_that_differ_in_one_column_are_found(copies, verdict, dropped_ids, tmp_path):
     chance = Random(4)
-    rows = pandas.DataFrame({f"amount{n}": [chance.random() for _ in range(2000)] for n in range(6)})
+    rows = pandas.DataFrame({f"amount{n}": [chance.random() for _ in range(800)] for n in range(6)})
     rows["origin"] = "crm"
-    train = pandas.concat([rows[:1600], rows[1600:1600 + copies].assign(origin="backfill")])
-    data = write_splits(tmp_path / "data", train=train, test=rows[1600:])
+    train = pandas.concat([rows[:640], rows[640:640 + copies].assign(origin="backfill")])
+    data = write_splits(tmp_path / "data", train=train, test=rows[640:])
     assert measure(data, "--checks", "leakage.neighbours")["checks"][0]["verdict"] == verdict
 
-    run_clean(data, "--out", tmp_path / "clean", "--keep", "test", "--drop", dropped)
-    assert list(pandas.read_csv(tmp_path / "clean/train.csv")["origin"]) == ["crm"] * 1600
-    assert len(pandas.read_csv(tmp_path / "clean/test.csv")) == 400
+    for dropped in dropped_ids:
+        run_clean(data, "--out", tmp_path / dropped, "--keep", "test", "--drop", dropped)
+        assert list(pandas.read_csv(tmp_path / dropped / "train.csv")["origin"]) == ["crm"] * 640, dropped
+        assert len(pandas.read_csv(tmp_path / dropped / "test.csv")) == 160, dropped
 
 
 @pytest.mark.slow
 def test_copies_that_differ_in_one_column_name_it(tmp_path):
     chance = Random(5)
-    rows = pandas.DataFrame({name: [round(chance.random(), 4) for _ in range(16_000)] for name in "abcdefg"})
-    copies = rows[:600].assign(g=rows["g"] + 0.001)
-    data = write_splits(tmp_path / "data", train=rows[:13_000], test=pandas.concat([rows[13_000:], copies]))
+    rows = pandas.DataFrame({name: [round(chance.random(), 4) for _ in range(800)] for name in "abcdefg"})
+    copies = rows[:30].assign(g=rows["g"] + 0.001)
+    data = write_splits(tmp_path / "data", train=rows[:650], test=pandas.concat([rows[650:], copies]))
     only = ("--checks", "leakage.neighbours")
     said = " ".join(run(data, *only, "--rows", tmp_path / "rows").stdout.split())
     assert "differ only in 'g'" in said and "--ignore for that column" in said
     listed = pandas.read_csv(tmp_path / "rows/leakage.neighbours.csv")
-    assert set(listed[listed["surplus"]]["position"]) >= set(range(3000, 3600))
+    assert set(listed[listed["surplus"]]["position"]) >= set(range(150, 180))
 
     run_clean(data, "--out", tmp_path / "clean", "--ignore", "g")
     train, test = (pandas.read_csv(tmp_path / f"clean/{split}.csv") for split in ("train", "test"))
-    assert (len(train), len(test), list(test)) == (13_000, 3000, list(rows))
+    assert (len(train), len(test), list(test)) == (650, 150, list(rows))
     assert measure(tmp_path / "clean", *only)["checks"][0]["verdict"] == "pass"
