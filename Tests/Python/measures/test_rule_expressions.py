@@ -183,7 +183,8 @@ def test_a_distributed_job_and_cleaning_find_the_same_rows(tmp_path):
         "n": range(40), "opened": start.isoformat(), "closed": [time.isoformat() for time in closed],
         "amount": ["refused" if n == 30 else "2.675" for n in range(40)]})
     settings = settings_file(tmp_path, {"rules": [{"sql": "closed >= opened AND round(amount, 2) = 2.68"}]})
-    checks, _ = measure_both_ways(tmp_path, {"train": table}, "--settings", settings, "--checks", "rules")
+    checks, _ = measure_both_ways(tmp_path, {"train": table}, "--settings", settings, "--checks", "rules",
+                                  parts=2, buckets=2)
     assert "is false in 2 rows" in checks["rules.sql"]["summary"]
     run_clean(write(table, tmp_path / "data.csv"), "--settings", settings, "--drop", "rules",
               "--out", tmp_path / "clean")

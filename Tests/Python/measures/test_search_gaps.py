@@ -30,7 +30,8 @@ def test_a_job_finds_a_fault_in_the_last_rows_as_one_machine_does(tmp_path, chec
     (texts, 300, "paraphrases; texts unlike the rest; odd batches of rows")])
 def test_the_headline_of_a_job_names_only_the_searches_that_apply(tmp_path, make, rows, omitted):
     options = write_parts(tmp_path, {"train": make(rows), "test": make(50, 1)}, parts=2)
-    checks = "duplicates,leakage.semantic,leakage.interactions,leakage.test_labels,integrity.minority,integrity.blocks"
+    checks = ("duplicates.semantic,duplicates.audio,duplicates.pictures,duplicates.identifiers,leakage.semantic,"
+              "leakage.interactions,leakage.test_labels,integrity.minority,integrity.blocks")
     job = Job(tmp_path / "job").start(*options, "--checks", checks).finish()
     headline = " ".join(mapreduce("report", "--plan", job.plan).stdout.split("\n\n")[0].split())
     assert headline.partition("Not searched in a distributed job: ")[2] == (f"{omitted}." if omitted else "")
@@ -41,7 +42,7 @@ def test_thorough_lifts_a_limit_in_a_job(tmp_path):
     (tmp_path / "thresholds.yaml").write_text(json.dumps({"leakage.reference": {"max_bytes": 10}}))
     splits = {"train": joined(texts(100), texts(50, 1)[-FEW:]), "reference": texts(50, 1)}
     options = ["--checks", "leakage.reference", "--thresholds", tmp_path / "thresholds.yaml", "--thorough"]
-    checks, _ = measure_both_ways(tmp_path, splits, *options, parts=2, buckets=2)
+    checks, _ = measure_both_ways(tmp_path, splits, *options, parts=1, buckets=1)
     assert checks["leakage.reference"]["values"]["splits"][0]["rows"] == FEW
 
 

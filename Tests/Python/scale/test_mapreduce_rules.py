@@ -41,6 +41,7 @@ def test_settings_in_parts(tmp_path, suffix):
     for table in (train, test):
         table["age"] = table["age"].astype(str).mask(table.index % 50 == 7, "unknown")
     settings = settings_file(tmp_path, SETTINGS)
-    checks, job = measure_both_ways(tmp_path, {"train": train, "test": test}, "--settings", settings, suffix=suffix)
+    checks, job = measure_both_ways(tmp_path, {"train": train, "test": test}, "--settings", settings,
+                                    parts=2, buckets=2, suffix=suffix)
     assert [name for name, check in checks.items() if check["verdict"] == "pass"] == ["rules.values", "drift.columns"]
     assert "changes.labels" in [failure["id"] for failure in job.report()["gate"]["failures"]]
