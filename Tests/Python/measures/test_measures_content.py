@@ -33,7 +33,7 @@ def test_odd_values_are_counted(tmp_path):
     table.loc[21, "note"] = "zero\u200bwidth space here"
     table.loc[22, "note"] = "?!?!"
     table.loc[23, "note"] = "long " * 5000
-    report = measure(write(table, tmp_path / "t.parquet"), "--checks", "integrity")
+    report = measure(write(table, tmp_path / "t.parquet"), "--checks", "integrity.values")
     found = {each["column"]: each for each in values(report, "integrity.values")["columns"]}
     assert set(found) == {"size", "city", "same", "note"}
     assert found["size"]["mixed_types"] == 5

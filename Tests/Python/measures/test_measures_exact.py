@@ -1,6 +1,6 @@
 """`quorum measure` against pandas: equal rows, overlaps of splits, groups on both sides."""
 
-import math
+from collections import defaultdict
 
 import pytest
 from statsmodels.stats.proportion import proportion_confint
@@ -21,13 +21,17 @@ def expected_duplicates(table, columns):
             "conflicting_groups": int((labels > 1).sum())}
 
 
+def keyed_labels(table, columns):
+    """Each row's cells in these columns, with None for a missing one, and its label."""
+    cells = table[columns].astype(object).where(table[columns].notna(), None)
+    return zip(cells.itertuples(index=False, name=None), table["label"], strict=True)
+
+
 def expected_overlap(source, other, columns):
-    known = {key: set(rows["label"]) for key, rows in other.groupby(columns, dropna=False)}
-    keys = [key for key in source[columns].itertuples(index=False, name=None)]
-    keys = [tuple(None if isinstance(cell, float) and math.isnan(cell) else cell for cell in key) for key in keys]
-    known = {tuple(None if isinstance(cell, float) and math.isnan(cell) else cell for cell in key): labels
-             for key, labels in known.items()}
-    hits = [(key, label) for key, label in zip(keys, source["label"], strict=True) if key in known]
+    known = defaultdict(set)
+    for key, label in keyed_labels(other, columns):
+        known[key].add(label)
+    hits = [(key, label) for key, label in keyed_labels(source, columns) if key in known]
     return {"rows": len(hits), "distinct": len({key for key, _ in hits}),
             "conflicting_labels": sum(label not in known[key] for key, label in hits)}
 
@@ -44,7 +48,7 @@ def test_duplicates_and_overlaps_equal_pandas(splits, by_text):
             write(table, path)
     flags = ["--label", "label"] + (["--text", "text"] if by_text else [])
     report = measure("--train", train_path, "--test", test_path, *flags,
-                     "--checks", "duplicates.exact,leakage.exact_overlap,leakage.group")
+                     "--checks", "duplicates.exact,leakage.exact_overlap")
     for table in (train, test):
         table["normalised"] = table["text"].map(normalised)
     others = [] if by_text else ["count", "ratio", "color", "user"]
@@ -71,8 +75,7 @@ def test_duplicates_and_overlaps_equal_pandas(splits, by_text):
 
 def test_groups_equal_pandas(splits):
     train, test, train_path, test_path = splits
-    report = measure("--train", train_path, "--test", test_path, "--group", "user",
-                     "--checks", "duplicates.exact,leakage.exact_overlap,leakage.group")
+    report = measure("--train", train_path, "--test", test_path, "--group", "user", "--checks", "leakage.group")
     for each in values(report, "leakage.group")["columns"]:
         source, other = (train, test) if each["from"] == "train" else (test, train)
         shared = set(source["user"]) & set(other["user"])

@@ -91,7 +91,7 @@ def texts():
 def report(texts, tmp_path_factory):
     path = write(texts[0], tmp_path_factory.mktemp("similar") / "texts.jsonl")
     return measure(path, "--text", "text", "--label", "label", "--fail-on", "none",
-                   "--checks", "duplicates,leakage,labels.conflicts")
+                   "--checks", "duplicates.near,leakage.near_overlap,labels.conflicts")
 
 
 def test_clusters_equal_brute_force(texts, report):
@@ -144,7 +144,7 @@ def test_conflicts_equal_pandas(texts, report):
 def test_features_conflict_whatever_their_label(tmp_path):
     table = pandas.DataFrame({"a": [1, 1, 2, 2, 3, 1], "b": list("xxyyzx"), "label": [0, 1, 0, 0, 1, None]})
     ours = values(measure(write(table, tmp_path / "t.parquet"), "--label", "label",
-                          "--checks", "duplicates,leakage,labels.conflicts"), "labels.conflicts")["splits"]
+                          "--checks", "labels.conflicts"), "labels.conflicts")["splits"]
     assert [(each["variant"], each["groups"], each["rows"]) for each in ours] == [("features", 1, 2)]
 
 
@@ -159,6 +159,6 @@ def test_a_crowd_of_similar_texts_is_one_cluster(tmp_path):
         rows.append(" ".join(base[:place] + [f"edit{row}"] + base[place + 1:]))
     path = write(pandas.DataFrame({"text": rows}), tmp_path / "crowd.csv")
     ours = values(measure(path, "--text", "text", "--fail-on", "none",
-                          "--checks", "duplicates,leakage,labels.conflicts"), "duplicates.near")
+                          "--checks", "duplicates.near"), "duplicates.near")
     assert ours["splits"][0]["groups"] == 1 and ours["splits"][0]["rows"] == 400
     assert ours["splits"][0]["pairs"] is None and not ours["method"]["all_pairs_verified"]

@@ -1,5 +1,7 @@
 """Embedded recordings are found however they are typed, and a word in one file's name makes no split."""
 
+import json
+
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
@@ -14,8 +16,8 @@ def test_recordings_without_paths_are_found_and_raise_no_alarm(tmp_path, fields)
     sound = recording(["digits/4"], 1)
     cells = [dict.fromkeys(fields) | {"bytes": sound[:-2] + bytes([n, 0])} for n in range(3)]
     pq.write_table(pa.table({"audio": cells, "text": ["four", "for", "fore"]}), tmp_path / "a.parquet")
-    assert "audio 'audio.bytes'" in run(tmp_path / "a.parquet").stdout
-    verdicts = {check["id"]: check["verdict"] for check in measure(tmp_path / "a.parquet")["checks"]}
+    assert "audio 'audio.bytes'" in run(tmp_path / "a.parquet", "--json", tmp_path / "report.json").stdout
+    verdicts = {check["id"]: check["verdict"] for check in json.loads((tmp_path / "report.json").read_text())["checks"]}
     assert verdicts["stats.columns"] == verdicts["integrity.values"] == "pass"
 
 
@@ -43,4 +45,5 @@ def test_file_names_are_splits_only_as_a_scheme(tmp_path_factory, names, splits,
         path = tmp_path / f"{name}.{extension}"
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(recording(["digits/4"], seed) if extension == "wav" else encoded(scene(seed), "JPEG"))
-    assert {row["split"]: row["rows"] for row in values(measure(tmp_path), "stats.columns")["splits"]} == splits
+    report = measure(tmp_path, "--checks", "stats.columns")
+    assert {row["split"]: row["rows"] for row in values(report, "stats.columns")["splits"]} == splits

@@ -11,7 +11,8 @@ from support.measure import measure, run_clean
 from support.run_size import quick_or_whole
 from support.shapes import KINDS, by_id, examples, failures, save, split_options
 
-OVERLAP = ["--checks", "duplicates,leakage"]
+# The checks that `counts` reads.
+OVERLAP = ["--checks", "duplicates,leakage.exact_overlap,leakage.near_overlap"]
 each_kind = pytest.mark.parametrize("kind", KINDS)
 
 
