@@ -1,6 +1,7 @@
 """The report lists problems: each row once, the worst first, with quotes and a repair that keeps its promise."""
 
 import html
+import json
 import re
 import shlex
 import subprocess
@@ -21,39 +22,57 @@ def leaky(folder, exact=2, edited=30):
     return dataset(folder, train=train + train[-9:], test=copies + test[len(copies):200])
 
 
-def repaired(data):
-    command = re.search(r"Repair: quorum(.*)", run(data).stdout)[1]
+def reports(data, expect=(0, 1)):
+    """The text of one run's report in each format."""
+    paths = {name: data.parent / f"report.{name}" for name in ("json", "html", "markdown")}
+    options = [word for name, path in paths.items() for word in (f"--{name}", path)]
+    terminal = run(data, *options, expect=expect).stdout
+    return {"terminal": terminal} | {name: path.read_text() for name, path in paths.items()}
+
+
+def major_problems(texts):
+    return [problem for problem in json.loads(texts["json"])["problems"] if problem["severity"] != "minor"]
+
+
+def repaired(data, texts):
+    command = re.search(r"Repair: quorum(.*)", texts["terminal"])[1]
     subprocess.run([quorum_binary(), *shlex.split(command)], cwd=data.parent, capture_output=True, check=False)
     return data.parent / "clean"
 
 
+@pytest.fixture(scope="module")
+def reported(tmp_path_factory):
+    data = leaky(tmp_path_factory.mktemp("leaky"))
+    return data, reports(data)
+
+
 @pytest.mark.slow
-def test_all_copies_between_two_splits_are_one_problem(tmp_path):
-    data = leaky(tmp_path)
-    found = problems(data)
+def test_all_copies_between_two_splits_are_one_problem(reported):
+    data, texts = reported
+    found = major_problems(texts)
     assert [(each["id"], each["rows"], each["of_rows"], each["repair"]) for each in found] == [
         ("leakage.copies", 32, 200, "solves"), ("duplicates.rows", 9, 309, "solves")]
     assert {"leakage.exact_overlap", "leakage.near_overlap"} <= set(found[0]["checks"])
-    assert not problems(repaired(data))
+    assert not problems(repaired(data, texts))
 
 
 @pytest.mark.slow
-def test_every_format_has_the_same_problems(tmp_path):
-    data = leaky(tmp_path)
-    terminal = run(data, "--html", tmp_path / "r.html", "--markdown", tmp_path / "r.md").stdout
-    statements = [problem["statement"] for problem in problems(data)]
-    for text in (terminal, html.unescape((tmp_path / "r.html").read_text()), (tmp_path / "r.md").read_text()):
+def test_every_format_has_the_same_problems(reported):
+    _, texts = reported
+    statements = [problem["statement"] for problem in major_problems(texts)]
+    for text in (texts["terminal"], html.unescape(texts["html"]), texts["markdown"]):
         assert sorted(statements, key=text.index) == statements
 
 
 def test_one_copy_fails_and_is_quoted_safely(tmp_path):
     data = leaky(tmp_path, exact=1, edited=0)
-    text = run(data, "--html", tmp_path / "r.html", expect=(1,)).stdout
+    texts = reports(data, expect=(1,))
+    text = texts["terminal"]
     assert text.startswith("Do not train on this yet. The leak is small: 1 of 200 test rows.")
     assert re.search(r'test.jsonl row 1 +"Ask ', text)
     assert not re.search("ada.king|\x1b", text)
-    assert "<b>now" not in (tmp_path / "r.html").read_text()
-    assert [quote["row"] for quote in problems(data)[0]["quotes"]] == [0, 0]
+    assert "<b>now" not in texts["html"]
+    assert [quote["row"] for quote in major_problems(texts)[0]["quotes"]] == [0, 0]
     assert not problems(data, "--examples", 0)[0]["quotes"]
 
 
@@ -80,6 +99,7 @@ def test_altered_images_fail_and_the_printed_repair_removes_them(tmp_path):
             folder = tmp_path / "data" / split / "ab"[seed % 2]
             folder.mkdir(parents=True, exist_ok=True)
             scene(seed).resize(size).save(folder / f"{seed}.jpg")
-    [problem] = problems(tmp_path / "data")
+    texts = reports(tmp_path / "data")
+    [problem] = major_problems(texts)
     assert (problem["severity"], problem["rows"], problem["repair"]) == ("fail", 6, "solves")
-    assert not problems(repaired(tmp_path / "data"), "--checks", "leakage.pictures")
+    assert not problems(repaired(tmp_path / "data", texts), "--checks", "leakage.pictures")

@@ -1,6 +1,7 @@
 """A repair is printed only where it works, and its result passes the check that asked for it."""
 
 import csv
+import json
 import re
 import shlex
 import subprocess
@@ -115,8 +116,9 @@ def test_the_printed_repair_leaves_held_out_rows_where_they_are(tmp_path):
 @pytest.mark.slow
 def test_no_repair_is_offered_while_a_failure_about_labels_stands(tmp_path):
     arguments = with_near_copies(lambda _: "renamed").write(tmp_path / "data")
-    assert repair(run(*arguments, expect=(1,)).stdout) is None
-    assert {problem["repair"] for problem in measure(*arguments)["problems"]} == {"leaves"}
+    path = tmp_path / "report.json"
+    assert repair(run(*arguments, "--json", path, expect=(1,)).stdout) is None
+    assert {problem["repair"] for problem in json.loads(path.read_text())["problems"]} == {"leaves"}
 
 
 @pytest.mark.slow
@@ -125,8 +127,8 @@ def test_a_shift_of_labels_that_is_only_an_observation_does_not_hide_the_repair(
     common = data.train[0]["label"]
     test = [row for index, row in enumerate(data.test) if row["label"] == common or index % 8 == 0]
     arguments = replace(data, test=test + data.train[:10]).write(tmp_path / "data")
-    assert by_id(measure(*arguments))["drift.labels"]["verdict"] == "fail"
-    command = repair(run(*arguments, expect=(1,)).stdout)
+    command = repair(run(*arguments, "--json", tmp_path / "report.json", expect=(1,)).stdout)
+    assert by_id(json.loads((tmp_path / "report.json").read_text()))["drift.labels"]["verdict"] == "fail"
     subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, check=True)
     assert (tmp_path / "clean/test.csv").read_text() == (tmp_path / "data/test.csv").read_text()
     assert read(tmp_path / "clean/train.csv") == data.train[10:]
