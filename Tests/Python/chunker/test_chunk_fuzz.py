@@ -49,13 +49,11 @@ TEXTS = {
 def seeds(tmp_path_factory) -> dict[str, bytes]:
     """A small valid file of every kind."""
     folder = tmp_path_factory.mktemp("seeds")
-    found = {name: text.encode() for name, text in TEXTS.items()}
-    for name, options in MEDIA.items():
-        path = folder / f"seed.{name}"
-        tone = "aevalsrc=exprs='0.4*sin(700*t)*lt(mod(t,0.8),0.5)|0.2*sin(900*t)':d=2:s=16000"
-        subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", tone, *options, path], check=True)
-        found[name] = path.read_bytes()
-    return found
+    tone = "aevalsrc=exprs='0.4*sin(700*t)*lt(mod(t,0.8),0.5)|0.2*sin(900*t)':d=2:s=16000"
+    outputs = [word for name, options in MEDIA.items() for word in (*options, folder / f"seed.{name}")]
+    subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", tone, *outputs], check=True)
+    texts = {name: text.encode() for name, text in TEXTS.items()}
+    return texts | {name: (folder / f"seed.{name}").read_bytes() for name in MEDIA}
 
 
 def mutated(content: bytes, dice: random.Random) -> bytes:
