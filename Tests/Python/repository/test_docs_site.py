@@ -97,13 +97,22 @@ def test_the_sample_files_can_be_downloaded(built):
 
 
 @pytest.mark.slow
-def test_a_whole_question_finds_its_page_first(built, page):
+def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
+    """A whole question finds its page first, and the start of a word finds a section."""
+    schemes = set()
+    page.on("request", lambda request: schemes.add(urlsplit(request.url).scheme))
     page.goto((built / "index.html").as_uri())
     search = page.get_by_role("textbox", name="Search")
     for question, address in QUESTIONS.items():
         search.fill(question)
         search.press("End")
         expect(page.locator(".md-search-result__link").first).to_have_attribute("href", re.compile(f"/{address}.html"))
+
+    search.clear()
+    search.press_sequentially("oversam")
+    page.locator(".md-search-result__link", has_text="Oversampling before splitting").first.click()
+    expect(page.get_by_role("heading", level=1)).to_contain_text("Oversampling before splitting")
+    assert schemes <= {"file", "data"}
 
 
 def test_copying_a_terminal_session_gives_only_its_commands(built, page):
@@ -128,14 +137,3 @@ def test_a_page_of_each_folder_is_accessible(built, page, window, scheme):
             faults[str(path.relative_to(built))] = found
         assert page.evaluate("document.documentElement.scrollWidth") <= window["width"], path
     assert faults == {}
-
-
-@pytest.mark.slow
-def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page):
-    schemes = set()
-    page.on("request", lambda request: schemes.add(urlsplit(request.url).scheme))
-    page.goto((built / "index.html").as_uri())
-    page.get_by_role("textbox", name="Search").press_sequentially("oversam")
-    page.locator(".md-search-result__link", has_text="Oversampling before splitting").first.click()
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Oversampling before splitting")
-    assert schemes <= {"file", "data"}
