@@ -21,7 +21,7 @@ import pandas
 import pytest
 from statsmodels.stats.proportion import proportion_confint
 
-from support.consensus import COLUMNS, METHODS, consensus, simulate
+from support.consensus import COLUMNS, METHODS, consensus, labels_of, simulate
 from support.crowd_kit import fit
 
 pytestmark = pytest.mark.filterwarnings("ignore")
@@ -98,7 +98,7 @@ def test_weighted_majority_equals_crowd_kit(votes, tmp_path):
     weights = pandas.DataFrame({"worker": sorted(set(votes.worker))})
     weights["weight"] = [round(source.uniform(0.1, 2), 3) for _ in weights.worker]
     weights.to_csv(tmp_path / "weights.csv", index=False)
-    table, _ = consensus(votes, tmp_path, "--method", "weighted-majority", "--weights", tmp_path / "weights.csv")
+    table = labels_of(votes, tmp_path, "--method", "weighted-majority", "--weights", tmp_path / "weights.csv")
     theirs = fit("MajorityVote", votes, weights.set_index("worker").weight)
     assert_same(table, theirs.probabilities, 1e-12)
 
@@ -168,7 +168,7 @@ def test_mace_equals_crowd_kit(few_votes, tmp_path):
 @pytest.mark.parametrize("shape", ["two labels", "three labels", "one worker"])
 def test_glad_equals_crowd_kit(tmp_path, shape):
     votes, _ = simulate(**{**SHAPES[shape], "tasks": 10})
-    table, _ = consensus(votes, tmp_path, "--method", "glad")
+    table = labels_of(votes, tmp_path, "--method", "glad")
     theirs = fit("GLAD", votes, n_iter=60, tol=-numpy.inf, m_step_tol=1e-4, m_step_max_iter=50)
     assert_same(table, theirs.probabilities, 0.01)
 
@@ -181,7 +181,7 @@ def test_models_come_near_the_truth(tmp_path):
         votes, truth = simulate(100 + seed, labels=4, answers=(5, 7))
         right["single"] += (votes.label == votes.task.map(truth)).mean() / 2
         for method in METHODS:
-            table, _ = consensus(votes, tmp_path, "--method", method)
+            table = labels_of(votes, tmp_path, "--method", method)
             right[method] += (table.label == truth[table.index]).mean() / 2
     for method in METHODS:
         assert right[method] > right["single"] + 0.1 and right[method] > right["majority"] - 0.02, (method, right)

@@ -25,14 +25,19 @@ def write(votes, path):
     return path
 
 
-def consensus(votes, folder, *options):
-    """The labels, a row a task, and the report."""
-    source = write(votes, folder / "votes.csv")
-    out, report = folder / "labels.csv", folder / "report.json"
-    run(source, "--out", out, "--json", report, *options)
+def labels_of(votes, folder, *options):
+    """The labels, a row a task."""
+    out = folder / "labels.csv"
+    run(write(votes, folder / "votes.csv"), "--out", out, *options)
     table = pandas.read_csv(out, dtype={"task": str, "label": str}, keep_default_na=False)
     assert list(table.columns) == ["task", "label", "support", "votes", "agreement", "confidence"]
-    return table.set_index("task"), json.loads(report.read_text())
+    return table.set_index("task")
+
+
+def consensus(votes, folder, *options):
+    """The labels and the report, whose intervals take most of the time."""
+    report = folder / "report.json"
+    return labels_of(votes, folder, "--json", report, *options), json.loads(report.read_text())
 
 
 def simulate(seed, tasks=200, workers=20, labels=3, answers=(3, 6), skill=(0.4, 0.95)):
