@@ -324,9 +324,8 @@ def test_the_printed_repair_removes_every_copy(tmp_path):
     test, sound = sentences(random, 500), sentences(random, 12_000)
     copies = [edited(random, text) for text in test[:30] + test[:1] * 8]
     write_splits(tmp_path / "data", train=texts(sound + copies), test=texts(test))
-    report = subprocess.run(
-        [quorum_binary(), "measure", "data"], cwd=tmp_path, capture_output=True, text=True, check=False
-    )
+    measuring = [quorum_binary(), "measure", "data", "--checks", "leakage"]
+    report = subprocess.run(measuring, cwd=tmp_path, capture_output=True, text=True, check=False)
     command = shlex.split(next(line for line in report.stdout.splitlines() if line.startswith("Repair: ")))[2:]
     done = subprocess.run([quorum_binary(), *command], cwd=tmp_path, capture_output=True, text=True, check=True)
     assert "remain" not in done.stderr
