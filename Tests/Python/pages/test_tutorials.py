@@ -1,5 +1,6 @@
 """The tutorials, followed step by step. `make screenshots` takes their pictures here."""
 
+import contextlib
 import json
 import re
 import shutil
@@ -99,6 +100,23 @@ def choose_folder(tutorial, page, folder):
     chooser.value.set_files(folder)
 
 
+@contextlib.contextmanager
+def slow_connection(page):
+    """A page rests after each refresh, in proportion to its duration. That leaves the processor to the model."""
+    devtools = page.context.new_cdp_session(page)
+    devtools.send("Network.enable")
+    conditions = {"offline": False, "downloadThroughput": -1, "uploadThroughput": -1}
+    devtools.send("Network.emulateNetworkConditions", conditions | {"latency": 600})
+    yield
+    devtools.send("Network.emulateNetworkConditions", conditions | {"latency": 0})
+    devtools.detach()
+
+
+def wait_for_model(page, headline):
+    with slow_connection(page):
+        expect(page.locator("#headline")).to_contain_text(headline, timeout=MODEL_PATIENCE)
+
+
 def start_with_whisper(tutorial, page, count):
     folder = tutorial.folder / "announcements"
     folder.mkdir()
@@ -115,7 +133,7 @@ def start_with_whisper(tutorial, page, count):
     page.get_by_text("Your names and terms", exact=True).click()
     page.get_by_label("One per line").fill("dièse\nconférence")
     tutorial.press(page, "Write suggestions")
-    expect(page.locator("#headline")).to_contain_text("suggestions have been written", timeout=MODEL_PATIENCE)
+    wait_for_model(page, "suggestions have been written")
     expect(page.locator("#suggestions")).to_contain_text("Quorum heard French")
 
 
@@ -147,7 +165,8 @@ def train(tutorial, page, options):
     tutorial.press(page, "Train on my recordings")
     cancel = page.get_by_role("button", name="Cancel training")
     expect(cancel).to_be_visible()
-    expect(cancel).to_be_hidden(timeout=MODEL_PATIENCE)
+    with slow_connection(page):
+        expect(cancel).to_be_hidden(timeout=MODEL_PATIENCE)
     expect(page.locator("main")).to_contain_text(re.compile("no clear difference|not certain yet"))
     tutorial.picture(page, "whisper-result", height=830)
     tutorial.press(page, "Use it anyway")
@@ -162,7 +181,7 @@ def caption_a_folder(tutorial, page):
     page.get_by_label("Keep the recordings").check()
     choose_folder(tutorial, page, folder)
     expect(page.locator("#captions")).to_contain_text("Left out: notes.txt")
-    expect(page.locator("#headline")).to_contain_text("Captions are ready for 1 file", timeout=MODEL_PATIENCE)
+    wait_for_model(page, "Captions are ready for 1 file")
     expect(page.locator("#captions li").first).to_contain_text("Your own model")
     page.get_by_role("button", name="Read").click()
     expect(page.get_by_role("dialog").get_by_role("listitem").first).to_contain_text("0:0")
