@@ -18,7 +18,7 @@ from support.agent_runs import agent_project
 from support.browser import NARROW, WIDE, faults_of, layout_faults_of, log_in, wait_until_ready
 from support.data_checks import TEST, TRAIN, DataCheck, as_csv
 from support.evaluations import create_evaluated_project
-from support.judged_chats import create_judged_projects
+from support.judged_chats import ChatProject, create_judged_project
 from support.program import REPOSITORY
 from support.recordings import recording
 from support.run_size import IS_WHOLE, quick_or_whole
@@ -37,7 +37,8 @@ if FOLDER:
         "ar": VIEWS["ar"],
     }
 
-# Who looks, at which address, and something that shows once the page is complete.
+# Who looks, at which address, and something that shows once the page is complete. A name in braces is a key of
+# `projects`, or else the fixture of a project that only a few scenes show.
 SCENES = {
     "login": (None, "/login", "form"),
     "projects": ("lead", "/", "main a[href^='/projects/']"),
@@ -148,12 +149,52 @@ def site(tmp_path_factory):
 def projects(site):
     check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
     check.run(check_cleaned=True)
-    samples, agent = create_sample_projects(site), agent_project(site)
-    agent.vote(*({"call": ["Right", "Right", third, "Right"], "rules": "Yes"} for third in ("Right", "Not needed")))
-    return samples | create_judged_projects(site, viewer="vic") | {
-        "agent": agent.id,
-        "drafted": create_model_project(site), "check": check.id,
-        "evaluated": create_evaluated_project(site, "Pets").id, "whisper": create_speech_project(site)}
+    return create_sample_projects(site) | {"check": check.id, "whisper": create_speech_project(site)}
+
+
+@pytest.fixture(scope="module")
+def agent(site):
+    team = agent_project(site)
+    team.vote(*({"call": ["Right", "Right", third, "Right"], "rules": "Yes"} for third in ("Right", "Not needed")))
+    return team.id
+
+
+@pytest.fixture(scope="module")
+def drafted(site):
+    return create_model_project(site)
+
+
+@pytest.fixture(scope="module")
+def evaluated(site):
+    return create_evaluated_project(site, "Pets").id
+
+
+@pytest.fixture(scope="module")
+def ungraded(site):
+    return ChatProject(site, 160).id
+
+
+@pytest.fixture(scope="module")
+def waiting(site):
+    project = ChatProject(site, 160)
+    project.import_verdicts()
+    project.hide_verdicts()
+    project.call("PUT", "sample", {"share": 0.45, "comes_first": True})
+    return project.id
+
+
+@pytest.fixture(scope="module")
+def unsampled(site):
+    project = ChatProject(site, 160)
+    project.import_verdicts()
+    project.hide_verdicts()
+    project.label(project.chats[:40])
+    return project.id
+
+
+@pytest.fixture(scope="module")
+def judged(site):
+    return create_judged_project(site, viewer="vic").id
 
 
 def is_quick(scene: str, locale: str) -> bool:
@@ -170,16 +211,16 @@ def is_quick(scene: str, locale: str) -> bool:
     pytest.param(scene, locale, marks=[] if is_quick(scene, locale) else [pytest.mark.slow(release=True)])
     for scene in SCENES for locale in VIEWS
 ])
-def test_page_has_no_faults(site, projects, new_page, scene, locale):
-    check(open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects), scene, locale)
+def test_page_has_no_faults(request, site, projects, new_page, scene, locale):
+    check(open_scene(request, new_page(site.base, locale=locale, **BROWSER), site, scene, projects), scene, locale)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("locale", VIEWS if FOLDER else ["en-US"])
 @pytest.mark.parametrize("dialog", quick_or_whole(list(DIALOGS)[::4], DIALOGS))
-def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
+def test_dialog_has_no_faults(request, site, projects, new_page, dialog, locale):
     scene, key = DIALOGS[dialog]
-    page = open_scene(new_page(site.base, locale=locale, **BROWSER), site, scene, projects)
+    page = open_scene(request, new_page(site.base, locale=locale, **BROWSER), site, scene, projects)
     catalogue = json.loads((REPOSITORY / "static" / "locales" / f"{locale[:2]}.json").read_text())
     if dialog == "recording-needed":
         page.expected.append("409")
@@ -192,14 +233,15 @@ def test_dialog_has_no_faults(site, projects, new_page, dialog, locale):
     check(page, f"dialog-{dialog}", locale, full_page=False)
 
 
-def open_scene(page, site, scene, projects):
+def open_scene(request, page, site, scene, projects):
     name, address, marker = SCENES[scene]
+    ids = {key: projects.get(key) or request.getfixturevalue(key) for key in re.findall(r"{(\w+)}", address)}
     if scene.startswith("speech-"):
         show_state(page, site, projects["whisper"], scene.removeprefix("speech-"))
     if scene == "desk-places":
         serve_with_places(page)
     if name:
-        log_in(page, name, address.format(**projects))
+        log_in(page, name, address.format(**ids))
     else:
         page.goto(address)
     if scene == "new-table":

@@ -80,22 +80,16 @@ class ChatProject(Project):
         self.site.lead.call("PATCH", path, patch, "application/merge-patch+json", {"If-Match": "*"})
 
 
-def create_judged_projects(site, viewer: str) -> dict[str, int]:
-    """A project for each state of a judge's test. Needs `--private-models`."""
-    projects = {name: ChatProject(site, 160) for name in ("ungraded", "waiting", "unsampled", "judged")}
-    for name in ("waiting", "unsampled"):
-        projects[name].import_verdicts()
-        projects[name].hide_verdicts()
-    projects["unsampled"].label(projects["unsampled"].chats[:40])
-    for name in ("waiting", "judged"):
-        projects[name].call("PUT", "sample", {"share": 0.45, "comes_first": True})
-    judged = projects["judged"]
-    judged.call("POST", "members", {"name": viewer, "role": "viewer"})
-    with ModelServer(judge_of(judged.chats)) as server:
-        judged.model.connect(server.url, "chat", prompt="Be fair.")
-        judged.model.run(tasks="all")
-        judged.label(judged.unlabeled_sample())
-        judged.model.connect(server.url, "chat", prompt="Be fair. A friendly tone does not make up for a mistake.")
-        judged.model.run(tasks="all")
-    judged.hide_verdicts()
-    return {name: project.id for name, project in projects.items()}
+def create_judged_project(site, viewer: str) -> ChatProject:
+    """Two versions of a judge have graded all chats, and people a sample. Needs `--private-models`."""
+    project = ChatProject(site, 160)
+    project.call("PUT", "sample", {"share": 0.45, "comes_first": True})
+    project.call("POST", "members", {"name": viewer, "role": "viewer"})
+    with ModelServer(judge_of(project.chats)) as server:
+        project.model.connect(server.url, "chat", prompt="Be fair.")
+        project.model.run(tasks="all")
+        project.label(project.unlabeled_sample())
+        project.model.connect(server.url, "chat", prompt="Be fair. A friendly tone does not make up for a mistake.")
+        project.model.run(tasks="all")
+    project.hide_verdicts()
+    return project
