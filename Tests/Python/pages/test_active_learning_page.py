@@ -67,7 +67,8 @@ def test_the_stated_number_of_labels_starts_the_training_which_the_page_shows(sq
     page = open_model_page(new_page, desk)
     needed = desk.sample["tasks"] + 100
     expect(page.locator("h1")).to_contain_text(f"Label {needed} more tasks")
-    desk.serve(needed - 1)
+    drawn = desk.complete_sample()
+    desk.label([task for task in desk.tickets if task not in drawn][:needed - len(drawn) - 1])
     page.reload()
     expect(page.locator("h1")).to_contain_text("Label 1 more task")
     expect(page.get_by_role("progressbar", name="It has 99 of the 100 labels")).to_be_visible()
