@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from support.browser import faults_of, log_in, open_finding
-from support.data_checks import SEEDS, SHOPS, TEST, TRAIN, as_csv, table, write_files, zipped
+from support.data_checks import SEEDS, SHOPS, TEST, TRAIN, DataCheck, as_csv, table, write_files, zipped
 from support.gate import sentence
 from support.run_size import IS_WHOLE
 from support.topics import mislabeled, tickets
@@ -291,7 +291,15 @@ def test_guessed_splits_and_columns_can_be_changed(site, new_page):
     assert not list(site.data.glob("checks/*/files/one.csv"))
 
 
-def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, new_page):
+@pytest.fixture(scope="module")
+def stored_report(site) -> str:
+    """The address of a finished check."""
+    check = DataCheck(site.lead, {"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    check.run(check_cleaned=True)
+    return f"/check?id={check.id}"
+
+
+def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, stored_report, new_page):
     added = {"problems", "traits", "reading", "copies", "first_values", "surplus"}
     stripped = []
 
@@ -302,8 +310,7 @@ def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, ne
 
     page = new_page(site.base)
     page.route(re.compile(r"(report|findings)\.json"), as_released)
-    log_in(page, "lead", "/check")
-    drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    log_in(page, "lead", stored_report)
     expect(page.get_by_role("heading", level=1)).to_contain_text("Do not train on this yet.")
     expect(page.get_by_role("article", name="Copies across splits")).to_contain_text(TEST[0][1])
     expect(page.locator("main")).not_to_contain_text(re.compile("undefined|NaN"))
@@ -311,7 +318,7 @@ def test_a_report_that_was_stored_without_problems_still_shows_its_leak(site, ne
 
 
 @pytest.mark.slow
-def test_a_report_that_was_stored_without_tiers_shows_its_english_statements(site, new_page):
+def test_a_report_that_was_stored_without_tiers_shows_its_english_statements(site, stored_report, new_page):
     added = {"tier", "lines", "remarks", "remedy", "observation"}
 
     def as_released(route):
@@ -320,8 +327,7 @@ def test_a_report_that_was_stored_without_tiers_shows_its_english_statements(sit
 
     page = new_page(site.base, locale="de")
     page.route(re.compile(r"report\.json"), as_released)
-    log_in(page, "lead", "/check")
-    drop(page, **{"train.csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
+    log_in(page, "lead", stored_report)
     expect(page.get_by_role("article", name="Kopien in mehreren Splits")).to_contain_text("2 der 12 Zeilen")
     expect(page.locator("article [lang=en]").filter(has_text="conflicting labels").first).to_be_visible()
     expect(page.get_by_role("region", name="Beobachtungen")).to_be_visible()

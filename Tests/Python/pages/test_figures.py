@@ -17,8 +17,7 @@ from support.forms import FormTeam
 from support.spreadsheets import accept_suggestions, csv_rows
 
 
-@pytest.fixture
-def team(site):
+def create_team(site) -> Team:
     """Of 80 tasks, people have settled 60 and a model 10. One is contested, and one flagged. Cy is careless."""
     team = Team(site, ["ann", "bob", "cy"], 0, "2/3", labels=["cat", "dog", "eel"])
     rows = "".join(f"{n},{'@' * (n < 4)}w{n * 7919} x{n * 104729},g{n // 3}\n" for n in range(80))
@@ -32,6 +31,12 @@ def team(site):
     accept_suggestions(team, range(63, 73), "dog")
     team.call("lead", "POST", f"/tasks/{team.tasks()[-1]['id']}/flags", {"reason": "question", "note": "A pet?"})
     return team
+
+
+@pytest.fixture(scope="module")
+def team(site):
+    """For the tests that change no task and freeze no version."""
+    return create_team(site)
 
 
 @pytest.fixture
@@ -95,11 +100,12 @@ def test_a_person_has_one_accuracy(team, page):
 
 
 @pytest.mark.slow
-def test_the_sizes_of_the_splits_are_those_of_the_files_also_after_an_erasure(team, page):
+def test_the_sizes_of_the_splits_are_those_of_the_files_also_after_an_erasure(site, page):
     def sentence(sizes):
         parts = "{train} in train, {validation} in validation and {test} in test".format_map(sizes)
         return f"{sizes.total()} rows: {parts}."
 
+    team = create_team(site)
     log_in(page, "lead", f"{team.path}/export")
     page.get_by_role("radio", name="A classifier").check()
     expect(page.locator(".split-legend b")).to_have_count(3)

@@ -48,8 +48,9 @@ class ReplyProject(Project):
         return page
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def project(site):
+    """For the tests that export nothing."""
     return ReplyProject(site).label_sample()
 
 
@@ -103,7 +104,8 @@ def test_small_train_split_offers_the_judge_or_other_shares(project, new_page):
 
 
 @pytest.mark.slow
-def test_format_keeps_the_conditions_and_the_desk_names_the_export(project, new_page):
+def test_format_keeps_the_conditions_and_the_desk_names_the_export(site, new_page):
+    project = ReplyProject(site).label_sample()
     page = project.open(new_page, "/export?keep=verdict%3Dpass&judge=right")
     for name in ("parquet", "chat"):
         page.get_by_label("Export format").select_option(name)
