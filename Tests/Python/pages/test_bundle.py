@@ -31,14 +31,15 @@ def text_at(site, path: str) -> str:
 
 @pytest.mark.slow
 def test_every_page_has_one_script_and_no_file_imports_another(site):
+    sheets = set()
     for page in PAGES:
         html = text_at(site, f"/static/{page.relative_to(STATIC)}")
         [script] = re.findall(r'<script [^>]*src="([^"]+)"', html)
         # Comments name types with import().
         code = re.sub(r"(?s)/\*\*.*?\*/", "", text_at(site, script))
         assert re.findall(r"(?m)^import .*|(?<![#\w])import\(.*", code) == [], page.name
-        for sheet in re.findall(r'rel="stylesheet" href="([^"]+)"', html):
-            assert "@import" not in text_at(site, sheet), sheet
+        sheets.update(re.findall(r'rel="stylesheet" href="([^"]+)"', html))
+    assert [sheet for sheet in sorted(sheets) if "@import" in text_at(site, sheet)] == []
 
 
 def test_only_one_module_uses_its_own_url():

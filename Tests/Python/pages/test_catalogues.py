@@ -73,7 +73,8 @@ def test_every_key_that_a_page_names_exists(page_source):
 def test_every_message_is_used(page_source):
     # A template literal such as `state.${state}` uses every key with its prefix.
     prefixes = tuple(re.findall(r"`([a-z-]+\.[\w.-]*)\$\{", page_source))
-    assert [key for key in catalogue("en") if f'"{key}"' not in page_source and not key.startswith(prefixes)] == []
+    quoted = set(page_source.split('"'))
+    assert [key for key in catalogue("en") if key not in quoted and not key.startswith(prefixes)] == []
 
 
 @pytest.mark.parametrize("language", PLURAL_FORMS)
