@@ -253,7 +253,7 @@ def open_scene(request, page, site, scene, projects):
     if scene == "desk-agent":
         page.locator(".call summary").nth(1).click()
     if scene == "evaluation":
-        page.locator("#choice .primary").click()
+        page.locator("#choice [data-t='evaluation.compare']").click()
     expect(page.locator(marker).locator("visible=true").first).to_be_visible()
     return page
 
