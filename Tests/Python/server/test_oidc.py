@@ -38,6 +38,13 @@ def service(provider, tmp_path_factory):
         yield running
 
 
+@pytest.fixture(scope="module")
+def member(service) -> str:
+    """Who, at the provider, has an account of `service`."""
+    log_in_without_browser(service.base, "c-3", {"invitation": service.invitation().partition("#")[2]})
+    return "c-3"
+
+
 @pytest.fixture
 def open_page(new_page, service):
     """A browser of its own; the provider's page asks for a style sheet of the internet."""
@@ -116,14 +123,14 @@ def test_who_says_no_at_the_provider_comes_back(service, open_page):
     expect(page.get_by_role("link", name="Back to the log-in page")).to_be_visible()
 
 
-def test_an_answer_is_good_once_and_for_one_browser(service, open_page):
+def test_an_answer_is_good_once_and_for_one_browser(member, open_page):
     page = open_page()
     page.goto("/login")
     page.get_by_role("button", name=LABEL).click()
     # The page that the provider sends the browser to does not run, for its address to be taken.
     page.context.route("**/js/callback.js", lambda route: route.abort())
     page.expected.append("net::ERR")
-    be(page, "a-1")
+    be(page, member)
     page.wait_for_url("**/login/callback?*")
     taken = page.url
     thief = open_page()
@@ -136,11 +143,11 @@ def test_an_answer_is_good_once_and_for_one_browser(service, open_page):
     expect(page.get_by_role("alert")).to_contain_text("start again")
 
 
-def test_a_page_of_another_server_is_not_gone_on_with(service, open_page):
+def test_a_page_of_another_server_is_not_gone_on_with(service, member, open_page):
     page = open_page()
     page.goto("/login?next=https://evil.example/")
     page.get_by_role("button", name=LABEL).click()
-    be(page, "a-1")
+    be(page, member)
     page.wait_for_url(service.base + "/")
 
 
@@ -272,13 +279,17 @@ def test_another_server_process_goes_on_with_a_login(provider, tmp_path, databas
     with Service(tmp_path / "data", provider, "--oidc-sign-up", *database) as first:
         second = Server(tmp_path / "data", first.server.options)
         with second as other:
-            browser = urllib.request.build_opener(
-                urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar()), NoRedirect())
-            address = call(browser, first.base + "/api/v1/login", {})["url"]
-            with browser.open(address, urllib.parse.urlencode({"sub": "a-1"}).encode()) as response:
-                answer = urllib.parse.parse_qs(urllib.parse.urlsplit(response.headers["Location"]).query)
-            body = {name: values[0] for name, values in answer.items()}
-            assert call(browser, other.base + "/api/v1/login/answer", body)["user"]["name"] == "Ada Lovelace"
+            assert log_in_without_browser(first.base, "a-1", {}, other.base)["user"]["name"] == "Ada Lovelace"
+
+
+def log_in_without_browser(base: str, person: str, request: dict, returning_to: str | None = None) -> dict:
+    """Returns the session. The provider's answer goes to the same server, unless another is named."""
+    browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar()), NoRedirect())
+    address = call(browser, base + "/api/v1/login", request)["url"]
+    with browser.open(address, urllib.parse.urlencode({"sub": person}).encode()) as response:
+        answer = urllib.parse.parse_qs(urllib.parse.urlsplit(response.headers["Location"]).query)
+    body = {name: values[0] for name, values in answer.items()}
+    return call(browser, (returning_to or base) + "/api/v1/login/answer", body)
 
 
 class NoRedirect(urllib.request.HTTPErrorProcessor):

@@ -9,7 +9,8 @@ from pathlib import Path
 from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 
 LABEL = "Continue with Acme"
-PEOPLE = [{"sub": "a-1", "name": "Ada Lovelace"}, {"sub": "b-2", "preferred_username": "ben"}]
+PEOPLE = [
+    {"sub": "a-1", "name": "Ada Lovelace"}, {"sub": "b-2", "preferred_username": "ben"}, {"sub": "c-3", "name": "Cleo"}]
 
 
 class Provider:
