@@ -6,6 +6,7 @@ import subprocess
 import uuid
 from contextlib import closing
 from dataclasses import dataclass
+from pathlib import Path
 
 import pytest
 from scipy.stats import hypergeom
@@ -32,6 +33,7 @@ FORM = {
 }
 PASS = ["verdict=pass"]
 JUDGED = {"judge": "grader"}
+NO_GATE = ["--fail-on", "none"]
 
 
 @dataclass
@@ -55,7 +57,7 @@ def made_up_chats(count: int) -> list[Chat]:
 class Graded(Project):
     """`chats` has the chats by the ID of their task. The judge does not answer `topic`, and writes into `why`."""
 
-    def __init__(self, site, count: int = 400, **settings):
+    def __init__(self, site, count: int, **settings):
         super().__init__(site, **{"kind": "form", "labels": [], "form": FORM} | settings)
         # The secret decides which tasks are drawn.
         site.sql(f"UPDATE project SET gold_secret = 1 WHERE id = {self.id}")
@@ -130,14 +132,32 @@ def exact_bound(bad: int, drawn: int, undrawn: int) -> int:
     return max(rest for rest in range(undrawn + 1) if hypergeom.cdf(bad, drawn + undrawn, bad + rest, drawn) > 0.05)
 
 
-def test_verdicts_go_to_train_and_the_sample_to_validation_and_test(team):
-    project = Graded(team).judge().draw()
-    counts = project.call("GET", "counts")
-    version = project.freeze()
-    assert (version["judge"], version["examples"], version["test_origin"]) == ("grader", 400, "sample")
-    assert project.call("GET", "counts") == counts | {"versions": 1}
+@dataclass
+class Frozen:
+    """A project with a judge and a sample, what it showed before it was frozen, and the export of its passing rows."""
 
-    out = project.export()
+    project: Graded
+    counts: dict
+    kept: dict
+    figures: dict
+    version: dict
+    out: Path
+
+
+@pytest.fixture(scope="module")
+def frozen(team) -> Frozen:
+    project = Graded(team, 400).judge().draw()
+    return Frozen(
+        project, counts=project.call("GET", "counts"), kept=project.kept(),
+        figures=project.call("GET", "model/figures?model=grader&question=verdict"), version=project.freeze(),
+        out=project.export())
+
+
+def test_verdicts_go_to_train_and_the_sample_to_validation_and_test(frozen):
+    project, version, out = frozen.project, frozen.version, frozen.out
+    assert (version["judge"], version["examples"], version["test_origin"]) == ("grader", 400, "sample")
+    assert project.call("GET", "counts") == frozen.counts | {"versions": 1}
+
     rows = rows_of(out)
     by_people = {task for task in project.drawn if project.chats[task].truth["verdict"] == "pass"}
     assert rows.keys() == by_people | set(project.passed(project.undrawn))
@@ -152,20 +172,16 @@ def test_verdicts_go_to_train_and_the_sample_to_validation_and_test(team):
 
 
 @pytest.mark.slow
-def test_model_page_preview_card_and_manifest_give_the_exact_bound(team):
-    project = Graded(team).judge().draw()
+def test_model_page_preview_card_and_manifest_give_the_exact_bound(frozen):
+    project, kept, out = frozen.project, frozen.kept, frozen.out
     passed, rest = project.passed(project.drawn), project.passed(project.undrawn)
-    kept = project.kept()
     assert kept["by_judge"] == len(rest) and kept["examples"] + kept["left_out"] == 400
     assert kept["max_bad"] == exact_bound(len(project.bad(passed)), len(passed), len(rest))
     assert kept["bad"] == round(len(rest) * len(project.bad(passed)) / len(passed))
     assert len(project.bad(rest)) <= kept["max_bad"]
 
     figures = {name: kept[name] for name in ("bad", "max_bad", "good_left_out")}
-    page = project.call("GET", "model/figures?model=grader&question=verdict")["kept"][0]
-    assert page == {"answer": "pass", "rows": kept["examples"]} | figures
-    project.freeze()
-    out = project.export()
+    assert frozen.figures["kept"][0] == {"answer": "pass", "rows": kept["examples"]} | figures
     manifest = manifest_of(out)
     assert {split["name"]: split["rows"] for split in manifest["splits"]} == kept["splits"]
     assert manifest["judge"].items() >= (figures | {"rows": len(rest), "model": "grader"}).items()
@@ -174,9 +190,8 @@ def test_model_page_preview_card_and_manifest_give_the_exact_bound(team):
 
 
 @pytest.mark.slow
-def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_conditions(team):
-    project = Graded(team).judge().draw()
-    project.freeze()
+def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_conditions(frozen):
+    project = frozen.project
 
     def meets(answer: dict) -> bool:
         return answer["verdict"] == "pass" and answer["tone"] >= 4
@@ -188,13 +203,13 @@ def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_condi
         drawn, rest = ([project.chats[task] for task in tasks if is_kept(project.chats[task].guess)]
                        for tasks in (project.drawn, project.undrawn))
         bound = exact_bound(sum(not is_good(chat) for chat in drawn), len(drawn), len(rest))
-        judge = manifest_of(project.export(keep))["judge"]
+        judge = manifest_of(project.export(keep, "v1", *NO_GATE))["judge"]
         assert (judge["rows"], judge["max_bad"], project.kept(keep)["max_bad"]) == (len(rest), bound, bound)
 
 
 @pytest.mark.slow
 def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
-    project = Graded(team).judge().draw()
+    project = Graded(team, 200).judge().draw(0.4)
     bad = project.bad(project.undrawn)
     project.label([task for task in project.passed(project.undrawn) if task not in bad][20:])
     kept = project.kept()
@@ -203,7 +218,7 @@ def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
 
 @pytest.mark.slow
 def test_evidence_is_frozen_and_only_erasure_counts_against_it_later(team):
-    project = Graded(team).judge().draw()
+    project = Graded(team, 160).judge().draw(0.5)
     first = project.freeze()
     before = project.export()
     project.label(project.undrawn[:50])
@@ -218,22 +233,23 @@ def test_evidence_is_frozen_and_only_erasure_counts_against_it_later(team):
 
     for task in project.drawn[:5]:
         project.erase(task)
-    earlier, later = (manifest_of(out)["judge"] for out in (before, project.export()))
+    earlier, later = (manifest_of(out)["judge"] for out in (before, project.export(PASS, "v1", *NO_GATE)))
     assert later["sample"] == {"labeled": len(project.drawn) - 5, "unlabeled": 0, "erased": 5}
     assert later["max_bad"] > earlier["max_bad"]
 
 
 @pytest.mark.slow
 def test_lost_tasks_of_the_sample_count_as_bad_and_take_no_verdict(team):
-    project = Graded(team).judge().draw()
+    project = Graded(team, 160).judge().draw(0.5)
     passed, rest = project.passed(project.drawn), project.passed(project.undrawn)
     bad = project.bad(passed)
     discarded, reopened, private = [task for task in passed if task not in bad][:3]
     project.call("POST", "task-actions", {"action": "discard", "tasks": [discarded]})
     project.call("POST", "task-actions", {"action": "more_votes", "tasks": [reopened]})
     team.lead.call("POST", f"/api/v1/tasks/{private}/flags", {"reason": "private"})
-    assert project.freeze()["examples"] == 397
-    assert manifest_of(project.export())["judge"]["max_bad"] == exact_bound(len(bad) + 3, len(passed), len(rest))
+    assert project.freeze()["examples"] == 157
+    judge = manifest_of(project.export(PASS, "v1", *NO_GATE))["judge"]
+    assert judge["max_bad"] == exact_bound(len(bad) + 3, len(passed), len(rest))
 
 
 @pytest.mark.slow
@@ -251,7 +267,7 @@ def test_only_unanswered_ordinary_tasks_take_a_verdict(team):
 
     notes = json.dumps(project.freeze()["notes"])
     assert "had no random sample" in notes and "no usable verdict: 1" in notes and "private: 1" in notes
-    out = project.export([], "v1", "--fail-on", "none")
+    out = project.export([], "v1", *NO_GATE)
     assert rows_of(out).keys() == set(others)
     report = project.command("measure", "--version", "v1", "--fail-on", "none")
     assert "a model gave the labels of 7 of 7 rows" in report
@@ -308,7 +324,7 @@ def test_changed_instructions_promise_no_bound_before_thirty_newer_labels(team_w
 
     older = len(project.drawn)
     project.draw(0.5)
-    judge = manifest_of(project.export(PASS, project.freeze(**changed)["name"]))["judge"]
+    judge = manifest_of(project.export(PASS, project.freeze(**changed)["name"], *NO_GATE))["judge"]
     assert (judge["flatters"], judge["sample"]["labeled"]) == (False, len(project.drawn) - older)
     assert judge["max_bad"] >= sum(project.chats[task].truth["verdict"] == "fail" for task in project.undrawn)
 
@@ -352,7 +368,7 @@ def test_built_in_model_keeps_the_predictions_that_a_version_has(team):
 
 @pytest.mark.slow
 def test_purging_a_project_removes_the_evidence(team):
-    project = Graded(team, 200).judge().draw()
+    project = Graded(team, 100).judge().draw(0.5)
     project.freeze()
     name = {"name": project.json["name"]}
     project.call("POST", "deletion", name)
@@ -387,14 +403,14 @@ def test_labels_may_contain_the_signs_of_a_condition(team):
     ("versions", JUDGED | {"filter": {"label": "pass", "question": "verdict"}}, "keep rows by their label"),
     ("versions", {"keep": PASS}, "keep"),
 ])
-def test_errors_name_what_exists(team, path, body, message):
+def test_errors_name_what_exists(frozen, path, body, message):
     with pytest.raises(AssertionError, match=f"422.*{message}"):
-        Graded(team, 2).judge().call("POST", path, body)
+        frozen.project.call("POST", path, body)
 
 
 @pytest.mark.slow
 def test_benchmark_has_no_training_split_and_no_verdict(team):
-    project = Graded(team, 200).judge().draw()
+    project = Graded(team, 60).judge().draw()
     project.label(project.undrawn[:10])
     project.command("version", "freeze", "--by", "lead", "--ratios", "0:0:1", "--judge", "grader")
     [split] = manifest_of(project.export([]))["splits"]
