@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from support.erasure import Deployment, deployment
+from support.histories.database import PostgreSQL
 from support.histories.laws.backups import Backup
 from support.histories.laws.files import hashes_in
 from support.histories.run import FILE_WEIGHTS, draw_steps, finish, new_history
@@ -228,19 +229,29 @@ def serving(service: Deployment, url: str):
         yield
 
 
-@pytest.fixture(scope="module")
-def prepared(tmp_path_factory) -> Path:
+def prepare(folder: Path, rows: int) -> Path:
     """The folders `data` and `backup` of a stopped server. Bo was erased after the backup."""
-    with deployment(tmp_path_factory.mktemp("prepared"), "sqlite") as service:
-        root = add_project(service, [f"A pet with the number {number}" for number in range(2_000)])
+    with deployment(folder, "sqlite") as service:
+        root = add_project(service, [f"A pet with the number {number}" for number in range(rows)])
         service.back_up("backup")
         service.erase(root, speaker="Bo")
-    return service.folder
+    return folder
+
+
+@pytest.fixture(scope="module")
+def small(tmp_path_factory) -> Path:
+    return prepare(tmp_path_factory.mktemp("small"), 30)
+
+
+@pytest.fixture(scope="module")
+def large(tmp_path_factory) -> Path:
+    """Its rows fill several buffers, and take long enough for a kill to fall among them."""
+    return prepare(tmp_path_factory.mktemp("large"), 2_000)
 
 
 @pytest.fixture
-def data(prepared, tmp_path) -> Path:
-    return shutil.copytree(prepared / "data", tmp_path / "data")
+def data(small, tmp_path) -> Path:
+    return shutil.copytree(small / "data", tmp_path / "data")
 
 
 @contextlib.contextmanager
@@ -267,7 +278,9 @@ def test_awkward_texts_move_exactly(tmp_path, options):
         # The widest values of each type.
         sqlite(service.data, "UPDATE chunk SET confidence = 0.1 + 0.2, peak_dbfs = -5e-324, rms_dbfs = ?", -1.5e308)
         sqlite(service.data, "UPDATE project SET gold_secret = ?", -(2**63))
-        sqlite(service.data, "UPDATE source SET licence = '', consent = ?", "\\\t🦊\n" * 1_000_000)
+        sqlite(service.data, "UPDATE source SET licence = '', consent = ?", "\\\t🦊\n" * 100)
+        # More than a batch of 4 MiB, in a column that exports do not repeat for every row.
+        sqlite(service.data, "UPDATE source SET failure = ?", "\\\t🦊\n" * 650_000)
         sqlite(service.data, "UPDATE task SET item = ? WHERE id = 1", AWKWARD_TEXTS[3])
         copy = move_and_compare(service.data, url)
         assert {row["text"] for row in postgres_tables(url)["chunk"]} == set(AWKWARD_TEXTS)
@@ -349,11 +362,15 @@ def test_a_backup_moves_with_what_was_revoked_since(tmp_path, blank_postgres):
             assert min(task["number"] for task in added) > lost["number"]
 
 
-def test_a_backup_moves_as_it_is_without_the_revocations(prepared, tmp_path, blank_postgres):
-    options = ["--from", prepared / "backup", "--old-data", tmp_path, "--without-revocations"]
+def test_a_backup_moves_as_it_is_without_the_revocations(large, tmp_path, blank_postgres):
+    options = ["--from", large / "backup", "--old-data", tmp_path, "--without-revocations"]
     move(tmp_path / "new", blank_postgres, *options)
     quorum("restore", "--data", tmp_path / "restored", *options)
     assert_equal_tables(postgres_tables(blank_postgres), sqlite_tables(tmp_path / "restored"))
+
+
+def has_tables(database: PostgreSQL) -> bool:
+    return database.execute("SELECT 1 FROM pg_tables WHERE schemaname = current_schema") is not None
 
 
 def kill_when(condition, command: list, scratch: Path) -> bool:
@@ -361,7 +378,7 @@ def kill_when(condition, command: list, scratch: Path) -> bool:
     start, environment = time.monotonic(), os.environ | {"TMPDIR": str(scratch)}
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, env=environment) as process:
         while process.poll() is None and not condition(time.monotonic() - start):
-            time.sleep(0.002)
+            time.sleep(0.005)
         process.kill()
     assert process.returncode in (0, -signal.SIGKILL)
     return process.returncode != 0
@@ -369,14 +386,15 @@ def kill_when(condition, command: list, scratch: Path) -> bool:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("source", ["folder", "backup"])
-def test_a_move_that_is_killed_can_be_repeated(data, prepared, tmp_path, source):
+def test_a_move_that_is_killed_can_be_repeated(large, tmp_path, source):
     """It is killed after shares of its usual time, and as soon as others can see its tables."""
+    data = shutil.copytree(large / "data", tmp_path / "data")
     before, scratch = contents(data), tmp_path / "scratch"
     scratch.mkdir()
 
     def command(url: str) -> list:
         shutil.rmtree(tmp_path / "new", ignore_errors=True)
-        backup = ["--from", prepared / "backup", "--old-data", data, "--data", tmp_path / "new"]
+        backup = ["--from", large / "backup", "--old-data", data, "--data", tmp_path / "new"]
         return [quorum_binary(), "database", "move", "--to", url, *(backup if source == "backup" else ["--data", data])]
 
     with postgres_database(migrated=False) as url:
@@ -388,10 +406,10 @@ def test_a_move_that_is_killed_can_be_repeated(data, prepared, tmp_path, source)
     assert len(expected["task"]) == 2_000
     kills = 0
     for share in [*quick_or_whole([0.3, 0.7], [step / 12 for step in range(1, 12)]), None]:
-        with postgres_database(migrated=False) as url:
+        with postgres_database(migrated=False) as url, contextlib.closing(PostgreSQL(url)) as target:
             arguments = command(url)
             kills += kill_when(
-                lambda elapsed, url=url, share=share: elapsed > share * seconds if share else table_names(url),
+                lambda elapsed, target=target, share=share: elapsed > share * seconds if share else has_tables(target),
                 arguments, scratch)
             assert contents(data) == before
             if left := postgres_tables(url):
