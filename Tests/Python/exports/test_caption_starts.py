@@ -6,15 +6,24 @@ import itertools
 import random
 import re
 from pathlib import Path
+from typing import NamedTuple
 
 import numpy
 import soundfile
 
 from support.paused_speech import RATE
 from support.recordings import SOUNDS
-from support.timed_talks import Talk
+from support.timed_talks import Talk, cues_of
 
 SCRIPT = Path("/usr/share/doc/asterisk-core-sounds-en/core-sounds-en.txt.gz")
+
+
+class Recording(NamedTuple):
+    name: str
+    audio: bytes
+    text: str
+    # By the number of a sentence's first word: the second at which its speech starts.
+    starts: dict[int, float]
 
 
 def sentences(voice: Path, script: Path) -> list[tuple[numpy.ndarray, str]]:
@@ -27,9 +36,8 @@ def sentences(voice: Path, script: Path) -> list[tuple[numpy.ndarray, str]]:
     return found
 
 
-def start_errors(site, folder: Path, spoken: list[tuple[numpy.ndarray, str]], seed: int) -> list[float]:
-    """Joins sentences with pauses of 0.2 to 3 seconds into one task, and types them. Returns, for each cue that begins
-    with a sentence, how far it is from that sentence's speech."""
+def joined(spoken: list[tuple[numpy.ndarray, str]], seed: int) -> Recording:
+    """Joins sentences with pauses of 0.2 to 3 seconds."""
     chance = numpy.random.default_rng(seed)
     parts, starts, words = [], {}, 0
     for samples, text in spoken:
@@ -39,16 +47,30 @@ def start_errors(site, folder: Path, spoken: list[tuple[numpy.ndarray, str]], se
         words += len(text.split())
     file = io.BytesIO()
     soundfile.write(file, numpy.concatenate(parts), RATE, format="WAV")
-    talk = Talk(site, folder, file.getvalue(), chunking={"min": 60, "max": 120, "pause": 0.5})
-    assert len(talk.tasks) == 1
-    cues = talk.correct(" ".join(text for _, text in spoken)).captions()
+    return Recording(f"from-{seed}", file.getvalue(), " ".join(text for _, text in spoken), starts)
+
+
+def start_errors(recording: Recording, cues: list[tuple[float, float, str]]) -> list[float]:
+    """For each cue that begins with a sentence, how far it is from that sentence's speech."""
+    assert " ".join(text for _, _, text in cues).split() == recording.text.split()
     first_words = itertools.accumulate((len(text.split()) for _, _, text in cues), initial=0)
-    return [abs(cue[0] - starts[word]) for cue, word in zip(cues, first_words, strict=False) if word in starts]
+    return [
+        abs(cue[0] - recording.starts[word]) for cue, word in zip(cues, first_words, strict=False)
+        if word in recording.starts]
 
 
 def test_nineteen_of_twenty_cues_start_within_half_a_second(site, tmp_path):
     spoken = sentences(SOUNDS, SCRIPT)
-    errors = []
-    for first in range(0, len(spoken), 5):
-        errors += start_errors(site, tmp_path, spoken[first:first + 5], seed=first)
+    recordings = [joined(spoken[first:first + 5], seed=first) for first in range(0, len(spoken), 5)]
+    first, *others = recordings
+    talk = Talk(site, tmp_path, first.audio, f"{first.name}.wav", chunking={"min": 60, "max": 120, "pause": 0.5})
+    for recording in others:
+        site.upload(talk.project, f"{recording.name}.wav", recording.audio, group="Ann")
+    assert len(talk.tasks) == len(recordings)
+    done = talk.correct(*(recording.text for recording in recordings)).run("srt", "--style", "captions")
+    assert done.returncode == 0, done.stderr
+
+    errors = [
+        error for recording in recordings
+        for error in start_errors(recording, cues_of(talk.out / f"captions/{recording.name}.srt"))]
     assert len(errors) >= 80 and numpy.mean(numpy.array(errors) <= 0.5) >= 0.95, sorted(errors)[-10:]
