@@ -71,13 +71,9 @@ def test_invalid_options(leaky, tmp_path, options, message):
     assert done.returncode == 2 and message in done.stderr
 
 
-def test_filtered_rows_are_not_measured(leaky, tmp_path):
-    assert gate_of(leaky, tmp_path / "out", "--group", "ada")["failures"] == []
-
-
-@pytest.mark.slow
-def test_a_single_split_is_marked_as_not_checked_for_leaks(leaky, tmp_path):
-    assert gate_of(leaky, tmp_path / "out", "--group", "ada")["verdict"] == "skipped"
+def test_filtered_rows_are_not_measured_and_a_single_split_is_marked_as_not_checked(leaky, tmp_path):
+    gate = gate_of(leaky, tmp_path / "out", "--group", "ada")
+    assert (gate["failures"], gate["verdict"]) == ([], "skipped")
     assert "not checked for leaks" in (tmp_path / "out" / "README.md").read_text()
 
 

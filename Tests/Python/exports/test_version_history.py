@@ -4,12 +4,13 @@ import json
 import shutil
 import sqlite3
 from collections import Counter
-from contextlib import closing
+from contextlib import closing, nullcontext
 
 import pytest
 
 from support.exports import lineage_of, sha256_of
 from support.older_data import older_data
+from support.postgres import postgres_database
 from support.server import PASSWORD, Client, Server, wait_for
 from support.version_history import ROOT, History, two_versions
 
@@ -20,12 +21,25 @@ def history(database, tmp_path):
         yield project
 
 
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def exported(request, tmp_path_factory):
+    """A history that no test changes, the export of each version by its name, and an export of a part of v2."""
+    folder = tmp_path_factory.mktemp("exported")
+    with (
+        postgres_database() if request.param == "postgres" else nullcontext() as url,
+        two_versions(folder, ["--database", url] if url else []) as project,
+    ):
+        whole = {name: project.export(name, folder / name) for name in ["v1", "v2"]}
+        yield project, whole, project.export("v2", folder / "part", "--group", "author-2")
+
+
 def states(folder) -> dict:
     return {row["id"]: {"label": row["consensus"]["label"], "split": row["split"]} for row in lineage_of(folder)}
 
 
-def test_diff_matches_the_exports(history, tmp_path):
-    old, new = (states(history.export(name, tmp_path / name)) for name in ["v1", "v2"])
+def test_diff_matches_the_exports(exported):
+    history, whole, _ = exported
+    old, new = states(whole["v1"]), states(whole["v2"])
     shared = old.keys() & new.keys()
     expected = {
         "added": new.keys() - shared,
@@ -83,9 +97,8 @@ def test_tags_name_one_version_and_are_audited(history, tmp_path):
     ]
 
 
-def test_lineage_matches_the_exports(history, tmp_path):
-    whole = {name: history.export(name, tmp_path / name) for name in ["v1", "v2"]}
-    part = history.export("v2", tmp_path / "part", "--group", "author-2")
+def test_lineage_matches_the_exports(exported):
+    history, whole, part = exported
     rows = {str(folder): lineage_of(folder) for folder in [*whole.values(), part]}
     last = lineage_of(whole["v2"])[-1]
     pseudonym = last["annotations"][0]["annotator"]

@@ -99,12 +99,12 @@ def test_a_cut_does_not_move_into_a_private_task(crew):
         crew.call("lead", "POST", f"/tasks/{first['id']}/cut", {"edge": "end", "sample": 32_000})
 
 
-@pytest.mark.parametrize("format", ["table", "csv", "jsonl"])
-def test_a_download_lacks_a_private_task(crew, format):
+def test_a_download_lacks_a_private_task(crew):
     project = crew.texts(2)
     flag(project, {"task": project.tasks()[0]}, "rae")
-    content = download(crew.site.lead, f"/api/v1/projects/{project.id}/task-search/download?format={format}")
-    assert b"Text 1" in content and b"Text 0" not in content
+    for format in ("table", "csv", "jsonl"):
+        content = download(crew.site.lead, f"/api/v1/projects/{project.id}/task-search/download?format={format}")
+        assert b"Text 1" in content and b"Text 0" not in content, format
 
 
 def test_the_desk_forgets_a_task_that_somebody_else_flagged(crew):
