@@ -31,21 +31,22 @@ def test_synonym_of_an_option_is_refused_with_a_suggestion(command, typed, meant
         2, f"Error: Unknown option '{typed}'. Did you mean '{meant}'?")
 
 
+@pytest.fixture(scope="module")
+def help_of_clean() -> str:
+    return quorum("clean", "--help").stdout
+
+
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("typed, meant", [
     ("--write-clean", "--out"), ("--clean-plan", "--plan"),
     *((name, name) for name in (
         "--clean-format", "--keep", "--drop", "--no-split", "--ratios", "--seed", "--join-similar", "--max-loss")),
 ])
-def test_cleaning_option_of_measure_leads_to_clean(typed, meant):
+def test_cleaning_option_of_measure_leads_to_clean(help_of_clean, typed, meant):
     done = quorum("measure", "t.csv", typed, "x")
     assert (done.returncode, done.stderr.splitlines()[0]) == (
         2, f"Error: Unknown option '{typed}'. Did you mean 'quorum clean {meant}'?")
-    assert re.search(rf"^  {meant}\s", help_of("clean"), re.MULTILINE)
-
-
-def help_of(command: str) -> str:
-    return quorum(*command.split(), "--help").stdout
+    assert re.search(rf"^  {meant}\s", help_of_clean, re.MULTILINE)
 
 
 @pytest.mark.slow_variants
@@ -80,7 +81,7 @@ def test_a_file_in_place_of_a_command_leads_to_measure():
 
 
 def test_the_short_help_fits_one_screen_and_the_long_one_has_the_rest():
-    done, long = quorum("measure", "-h"), help_of("measure")
+    done, long = quorum("measure", "-h"), quorum("measure", "--help").stdout
     lines = done.stdout.splitlines()
     assert done.returncode == 0 and len(lines) < 24 and max(map(len, lines)) <= 80
     assert re.findall(r"^[A-Z ]+:$", done.stdout, re.MULTILINE) == ["EXAMPLES:", "COMMON OPTIONS:"]

@@ -18,7 +18,7 @@ from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
 
 from support.program import quorum_binary
 from support.server import PATIENCE_SECONDS, Client, Server, wait_for
-from support.storage import Storage, changed
+from support.storage import changed
 from support.webhooks import Receiver, cut, start
 
 
@@ -165,21 +165,20 @@ def test_jobs_and_webhooks_are_traced(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_storage_is_asked_within_the_trace(tmp_path):
+def test_a_storage_is_asked_within_the_trace(storage, tmp_path):
     data = tmp_path / "data"
-    with Collector() as collector, Storage(tmp_path / "storage") as storage:
-        environment = storage.environment
-        with Server(data, [*options(collector), "--media", "s3://quorum"], environment) as visitor:
-            admin, root = start(visitor, data)
-            cut(admin, root)
-            upload = collector.wait("POST /api/v1/projects/{project}/sources")
-            puts = [span for span in collector.spans if span.trace_id == upload.trace_id and span.name == "PUT"]
-            assert puts and attributes(puts[0])["http.response.status_code"] == 200
-            assert attributes(puts[0])["server.port"] == storage.ports["s3"]
+    with Collector() as collector, \
+            Server(data, [*options(collector), "--media", "s3://quorum/asked"], storage.environment) as visitor:
+        admin, root = start(visitor, data)
+        cut(admin, root)
+        upload = collector.wait("POST /api/v1/projects/{project}/sources")
+        puts = [span for span in collector.spans if span.trace_id == upload.trace_id and span.name == "PUT"]
+        assert puts and attributes(puts[0])["http.response.status_code"] == 200
+        assert attributes(puts[0])["server.port"] == storage.ports["s3"]
 
 
 @pytest.mark.slow
-def test_what_other_systems_note_of_a_trace_goes_along(tmp_path):
+def test_what_other_systems_note_of_a_trace_goes_along(storage, tmp_path):
     asked = set()
 
     def look(request, text: bytes) -> tuple[bytes, int]:
@@ -187,8 +186,8 @@ def test_what_other_systems_note_of_a_trace_goes_along(tmp_path):
         return text, len(text)
 
     data = tmp_path / "data"
-    with Collector() as collector, Storage(tmp_path / "storage") as storage, changed(storage, look) as environment, \
-            Server(data, [*options(collector), "--media", "s3://quorum"], environment) as visitor:
+    with Collector() as collector, changed(storage, look) as environment, \
+            Server(data, [*options(collector), "--media", "s3://quorum/noted"], environment) as visitor:
         admin, root = start(visitor, data)
         trace = secrets.token_hex(16)
         admin.call("POST", f"{root}/sources?filename=a.txt", b"A text.", "text/plain", {

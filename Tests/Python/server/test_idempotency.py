@@ -46,35 +46,42 @@ def test_killed_servers_do_nothing_twice(tmp_path, database):
         kept = str(uuid.uuid4())
         status, made, _ = post(admin, TOKENS, draft("kept"), kept)
         assert status == 201
-    token = admin.token
-    for number in range(ROUNDS):
-        keys = {f"{number}-{place}": str(uuid.uuid4()) for place in range(8)}
-        killed = Server(data, database)
-        with killed as visitor:
-            client = Client(visitor.base, token)
-            first, enough = {}, threading.Event()
-            threads = [
-                threading.Thread(target=send, args=(client, name, key, first, enough)) for name, key in keys.items()
-            ]
-            for thread in threads:
-                thread.start()
-            # Killed once one is done: others are on their way.
-            assert enough.wait(PATIENCE_SECONDS)
-            killed.process.kill()
-            for thread in threads:
-                thread.join()
-        with Server(data, database) as visitor:
-            client = Client(visitor.base, token)
-            for name, key in keys.items():
-                status, answer, replayed = post(client, TOKENS, draft(name), key)
-                if name in first:
-                    assert (status, answer, replayed) == (201, first[name], True)
-                else:
-                    # Done now; or it died in the middle, and its repetition has to wait or is told so.
-                    assert status in (201, 409), answer
-            names = [token["name"] for token in client.call("GET", TOKENS)["tokens"]]
-            assert len(names) == len(set(names)) and set(first) < set(names)
+    # Each server gets the repetitions of what its predecessor was killed at.
+    keys, answers = {}, {}
+    for number in range(ROUNDS + 1):
+        server = Server(data, database)
+        with server as visitor:
+            client = Client(visitor.base, admin.token)
+            assert_repeatable(client, keys, answers)
             assert post(client, TOKENS, draft("kept"), kept) == (201, made, True)
+            if number < ROUNDS:
+                keys = {f"{number}-{place}": str(uuid.uuid4()) for place in range(8)}
+                answers = send_and_kill(server, client, keys)
+
+
+def send_and_kill(server: Server, client: Client, keys: dict[str, str]) -> dict[str, dict]:
+    """Kills the server once one request is done and others are on their way. Returns the answers by name."""
+    answers, enough = {}, threading.Event()
+    threads = [threading.Thread(target=send, args=(client, name, key, answers, enough)) for name, key in keys.items()]
+    for thread in threads:
+        thread.start()
+    assert enough.wait(PATIENCE_SECONDS)
+    server.process.kill()
+    for thread in threads:
+        thread.join()
+    return answers
+
+
+def assert_repeatable(client: Client, keys: dict[str, str], answers: dict[str, dict]) -> None:
+    for name, key in keys.items():
+        status, answer, replayed = post(client, TOKENS, draft(name), key)
+        if name in answers:
+            assert (status, answer, replayed) == (201, answers[name], True)
+        else:
+            # Done now; or it died in the middle, and its repetition has to wait or is told so.
+            assert status in (201, 409), answer
+    names = [token["name"] for token in client.call("GET", TOKENS)["tokens"]]
+    assert len(names) == len(set(names)) and set(answers) < set(names)
 
 
 def send(client: Client, name: str, key: str, answers: dict, done: threading.Event) -> None:

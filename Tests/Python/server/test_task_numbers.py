@@ -50,8 +50,15 @@ def test_simultaneous_uploads_share_no_number(site_on_each_database):
     assert numbers(team) == list(range(1, 8))
 
 
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def service(tmp_path_factory, request):
+    with deployment(tmp_path_factory.mktemp("numbers"), request.param) as service:
+        yield service
+
+
 @pytest.fixture(params=["sqlite", "postgres"])
-def service(tmp_path, request):
+def new_service(tmp_path, request):
+    """Its first task gets the ID 1."""
     with deployment(tmp_path, request.param) as service:
         yield service
 
@@ -99,7 +106,8 @@ def test_number_is_not_reused_after_cutting_again(service):
 
 
 @pytest.mark.slow
-def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(service):
+def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(new_service):
+    service = new_service
     pilot, root = service.project("Pilot"), service.project("Notes")
     for group in "abc":
         add_notes(service, pilot, group, 2)
@@ -130,13 +138,14 @@ def test_import_takes_numbers_and_never_mistakes_one_for_an_id_in_silence(servic
 @pytest.mark.slow
 def test_downloads_have_the_number(service):
     add_notes(service, service.project("Pilot"), "a", 2)
-    root = service.project("Notes")
+    root = service.project("Downloaded")
     service.load(root, [{"text": "A note", "task_number": "ours"}])
     table, lines = (
         download(service.client(), f"/api/v1{root}/task-search/download?format={format}").decode("utf-8-sig")
         for format in ("csv", "jsonl"))
     [row] = csv.DictReader(io.StringIO(table))
-    assert (row["task"], row["task_number"], row["metadata.task_number"]) == ("3", "1", "ours")
+    assert (row["task_number"], row["metadata.task_number"]) == ("1", "ours")
+    assert int(row["task"]) == tasks_of(service, root)[1]["id"] > 1
     assert json.loads(lines)["task_number"] == 1
 
 

@@ -4,16 +4,12 @@ import csv
 import io
 import json
 import os
-import subprocess
 import urllib.request
-import uuid
 
 import pytest
 import soundfile
 
 from support.recordings import recording
-from support.server import PASSWORD, Client, Server, set_up_token
-from support.site import Site
 from support.task_search import ROWS, Tasks, create, create_messages
 
 pytestmark = pytest.mark.both_databases
@@ -22,21 +18,9 @@ TEXTS = {item: text for item, text, *_ in ROWS}
 HALVES = {"train": 0.5, "validation": 0, "test": 0.5}
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgres"])
-def service(request, tmp_path_factory):
-    data = tmp_path_factory.mktemp("search") / "data"
-    options = []
-    if request.param == "postgres":
-        server = os.environ.get("QUORUM_TEST_POSTGRES") or pytest.skip("QUORUM_TEST_POSTGRES is not set")
-        name = "quorum_" + uuid.uuid4().hex
-        psql = ["psql", server, "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1"]
-        subprocess.run([*psql, f"--command=CREATE DATABASE {name}"], check=True)
-        drop = [*psql, f"--command=DROP DATABASE {name} WITH (FORCE)"]
-        request.addfinalizer(lambda: subprocess.run(drop, check=True))
-        options = ["--database", server.replace("///postgres?", f"///{name}?")]
-    with Server(data, options) as visitor:
-        account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
-        yield Site(visitor, Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"]), data)
+@pytest.fixture(scope="module")
+def service(site_on_each_database):
+    return site_on_each_database
 
 
 @pytest.fixture(scope="module")
