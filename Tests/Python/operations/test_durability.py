@@ -21,7 +21,7 @@ def test_acknowledged_answers_survive_a_kill(tmp_path, database):
     acknowledged = {}
     server = Server(data, database)
     with server as visitor:
-        admin, project = set_up(visitor, data)
+        admin, project = set_up(visitor, data, words=27)
         people = {name: visitor.log_in(name) for name in PEOPLE}
         threads = [
             threading.Thread(target=answer_until_the_end, args=(client, project, acknowledged))
@@ -58,7 +58,7 @@ def test_an_answer_is_on_the_disk_before_it_is_acknowledged(tmp_path):
     """A process that is killed leaves what it wrote to the kernel; a machine without power does not."""
     syncs = CountedSyncs(tmp_path)
     with Server(tmp_path / "data", [], syncs.environment) as visitor:
-        _, project = set_up(visitor, tmp_path / "data")
+        _, project = set_up(visitor, tmp_path / "data", words=7)
         ada = visitor.log_in("ada")
         for _ in range(5):
             served = ada.call("POST", f"/api/v1/projects/{project}/assignments")
@@ -67,7 +67,7 @@ def test_an_answer_is_on_the_disk_before_it_is_acknowledged(tmp_path):
             assert syncs.count > before
 
 
-def set_up(visitor, data):
+def set_up(visitor, data, words: int):
     token = (data / "setup-token").read_text().strip()
     account = {"token": token, "name": "lead", "password": PASSWORD}
     admin = Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"])
@@ -80,7 +80,7 @@ def set_up(visitor, data):
         admin.call("POST", "/api/v1/users", {
             "name": name, "password": PASSWORD, "role": "annotator", "projects": [project],
         })
-    content = recording([f"digits/{number}" for number in [*range(1, 10)] * 3], seed=1)
+    content = recording([f"digits/{1 + number % 9}" for number in range(words)], seed=1)
     admin.call("POST", f"/api/v1/projects/{project}/sources?filename=digits.wav", content, "audio/wav")
     sources = f"/api/v1/projects/{project}/sources"
     wait_for(lambda: admin.call("GET", sources)["sources"][0]["state"] == "ready", "the chunks")

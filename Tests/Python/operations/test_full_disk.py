@@ -11,11 +11,12 @@ from support.server import wait_for
 
 
 def fill(disk: SmallDisk, service: Deployment) -> None:
-    """Also uses up the room that is left in the database's log."""
+    """Also uses up the room that is left in the database's log: most of it with large writes, the rest with small."""
     disk.fill()
-    with refusal(507, "disk is full"):
-        for number in range(10_000):
-            service.call("POST", "/preferences", {"preferences": {"filler": f"{number}"}})
+    for repeats in (3000, 1):
+        with refusal(507, "disk is full"):
+            for number in range(10_000):
+                service.call("POST", "/preferences", {"preferences": {"filler": f"{number:05}" * repeats}})
 
 
 def test_an_admin_logs_in_and_frees_space(tmp_path):

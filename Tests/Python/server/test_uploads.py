@@ -59,7 +59,7 @@ def test_what_was_given_up_is_gone(site, project):
 
 def test_an_upload_outlives_kill_9(tmp_path, database):
     """The server dies with half a piece on its way; another one has what it had secured, and the whole is right."""
-    content = random.Random(5).randbytes(48 * MIB)
+    content = random.Random(5).randbytes(24 * MIB)
     data = tmp_path / "data"
     server = Server(data, database)
     with server as visitor:
@@ -70,7 +70,7 @@ def test_an_upload_outlives_kill_9(tmp_path, database):
         uploader = client(lead, project).uploader(
             file_stream=io.BytesIO(content), metadata={"filename": "large.wav"})
         uploader.set_url(uploader.create_url())
-        connection = send_part(uploader, content[:40 * MIB], of=len(content))
+        connection = send_part(uploader, content[:20 * MIB], of=len(content))
         wait_for(lambda: uploader.get_offset() >= 16 * MIB, "some of it to be secured")
         server.process.kill()
         server.process.wait(timeout=PATIENCE_SECONDS)
@@ -79,7 +79,7 @@ def test_an_upload_outlives_kill_9(tmp_path, database):
         lead = Client(visitor.base, lead.token)
         url = visitor.base + uploader.url[uploader.url.index("/api/"):]
         again = client(lead, project).uploader(file_stream=io.BytesIO(content), url=url, chunk_size=5 * MIB)
-        assert 16 * MIB <= again.get_offset() <= 40 * MIB
+        assert 16 * MIB <= again.get_offset() <= 20 * MIB
         again.offset = again.get_offset()
         again.upload()
         source = source_named(lead, project, "large.wav")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 def note_children(server: int, seen: set[str], stop: threading.Event) -> None:
     """Arguments of the processes that a server starts, as anybody on the machine can read them."""
-    while not stop.is_set():
+    while not stop.wait(0.002):
         for task in os.listdir(f"/proc/{server}/task"):
             try:
                 for child in Path(f"/proc/{server}/task/{task}/children").read_text().split():

@@ -211,9 +211,10 @@ class Deployment:
     def labeled_version(self, root: str, count: int = 30) -> str:
         """Imports and labels some more texts, and returns the path of a version of them all."""
         ids = [uuid.uuid4().hex for _ in range(count)]
-        self.load(root, [{"id": id, "text": id, "group": id} for id in ids], f"{ids[0]}.jsonl")
-        labels = [{"id": id, "annotator": "earlier", "label": ["cat", "dog"][n % 2]} for n, id in enumerate(ids)]
-        self.load(root, labels, f"{ids[0]}-labels.jsonl", "annotations")
+        rows = [
+            {"id": id, "text": id, "group": id, "annotator": "earlier", "label": ["cat", "dog"][n % 2]}
+            for n, id in enumerate(ids)]
+        self.load(root, rows, f"{ids[0]}.jsonl", "annotations")
         return self.freeze(root)
 
     def files_with(self, marker: str) -> set[str]:
