@@ -26,8 +26,8 @@ def doccano(*annotations) -> str:
     return lines([{"id": 1, "text": "Mira met Ada", "annotations": annotations, "annotation_approver": None}])
 
 
-def verdicts(*arguments) -> dict:
-    return {check["id"]: check["verdict"] for check in measure(*arguments)["checks"]}
+def verdicts(checks: str, *arguments) -> dict:
+    return {check["id"]: check["verdict"] for check in measure(*arguments, "--checks", checks)["checks"]}
 
 
 BATCH = "HITId,WorkerId,AssignmentStatus,Input.text,Answer.mood,Approve,Reject\nh,a,Submitted,Boils,good\n"
@@ -78,26 +78,26 @@ def test_splits_are_compared_by_their_items(tmp_path, name):
     train.write_text(EXPORTS[name][1])
     relabeled = EXPORTS[name][1].replace("good", "fine").replace("bad", "poor").replace("-x", "-y")
     test.write_text(relabeled)
-    found = verdicts("--train", train, "--test", test)
+    found = verdicts("leakage.exact_overlap,duplicates.exact", "--train", train, "--test", test)
     assert found["leakage.exact_overlap"] == "fail"
     assert found["duplicates.exact"] in ("pass", "skipped")
     for text in TEXTS:
         relabeled = relabeled.replace(text[:9], text[:9][::-1])
     test.write_text(relabeled)
-    assert verdicts("--train", train, "--test", test)["leakage.exact_overlap"] == "pass"
+    assert verdicts("leakage.exact_overlap", "--train", train, "--test", test)["leakage.exact_overlap"] == "pass"
 
 
 @pytest.mark.parametrize("name", ["studio.json", "forms.csv", "hub.jsonl", "assignments.tsv"])
 def test_measure_takes_a_question_as_the_label(tmp_path, name):
     (tmp_path / name).write_text(EXPORTS[name][1])
-    found = verdicts(tmp_path / name, "--label", "mood")
+    found = verdicts("labels.agreement,stats.labels", tmp_path / name, "--label", "mood")
     assert "skipped" not in (found["labels.agreement"], found["stats.labels"])
 
 
 def test_an_item_that_an_export_has_twice_is_a_duplicate(tmp_path):
     tasks = json.loads(label_studio())
     (tmp_path / "e.json").write_text(json.dumps([*tasks, tasks[1] | {"id": 9, "data": tasks[0]["data"]}]))
-    assert verdicts(tmp_path / "e.json")["duplicates.exact"] in ("warn", "fail")
+    assert verdicts("duplicates.exact", tmp_path / "e.json")["duplicates.exact"] in ("warn", "fail")
 
 
 NESTED = "1\tBergen\tB-ORG\tB-LOC\n2\tChoir\tI-ORG\tO\n3\tsang\tO\tO\n"
