@@ -7,6 +7,7 @@ internal import CoreAlgorithms
 /// `RowKeys`. A key of too many rows is not indexed, and those rows are not *covered*.
 struct RowMatcher: TwinMatcher {
     private typealias Bytes = SIMD16<UInt8>
+    private typealias Words = SIMD2<UInt64>
 
     /// Up to this many comparisons of 16 cells take about a tenth of a second.
     private static let maxExhaustiveComparisons = 60_000_000
@@ -138,19 +139,26 @@ struct RowMatcher: TwinMatcher {
     /// Returns the distance of 16 cells, and the number of those whose ranks differ beyond the tolerance.
     @inline(__always)
     private static func compare(_ a: Bytes, _ b: Bytes, tolerances: Bytes) -> (distance: Int, differences: Int) {
-        let gap = (b &- a).replacing(with: a &- b, where: a .> b)
+        let gap = select(a &- b, where: a .> b, else: b &- a)
         let differs = gap .> tolerances
-        let ofCategories = Bytes.zero.replacing(with: Bytes(repeating: CellEncoder.categoryDistance), where: differs)
-        let distances = unsafeBitCast(
-            gap.replacing(with: ofCategories, where: tolerances .== Bytes.zero), to: SIMD2<UInt64>.self)
-        let ones = unsafeBitCast(Bytes.zero.replacing(with: Bytes.one, where: differs), to: SIMD2<UInt64>.self)
+        let ofCategories = select(Bytes(repeating: CellEncoder.categoryDistance), where: differs, else: .zero)
+        let distances = unsafeBitCast(select(ofCategories, where: tolerances .== Bytes.zero, else: gap), to: Words.self)
+        let ones = unsafeBitCast(select(Bytes(repeating: 1), where: differs, else: .zero), to: Words.self)
         // A multiplication adds up the lanes of a word in its highest lane.
-        let evenBytes = SIMD2<UInt64>(repeating: 0x00FF_00FF_00FF_00FF)
+        let evenBytes = Words(repeating: 0x00FF_00FF_00FF_00FF)
         let pairs = (distances & evenBytes) &+ (distances &>> 8 & evenBytes)
         return (
             Int(((pairs.x &+ pairs.y) &* 0x0001_0001_0001_0001) >> 48),
             Int(((ones.x &+ ones.y) &* 0x0101_0101_0101_0101) >> 56)
         )
+    }
+
+    /// With assertions, as in the test build, `replacing(with:where:)` stays a loop that is a hundred times slower.
+    @inline(__always)
+    private static func select(_ chosen: Bytes, where mask: SIMDMask<Bytes.MaskStorage>, else other: Bytes) -> Bytes {
+        let mask = unsafeBitCast(mask, to: Words.self)
+        let words = unsafeBitCast(chosen, to: Words.self) & mask | unsafeBitCast(other, to: Words.self) & ~mask
+        return unsafeBitCast(words, to: Bytes.self)
     }
 
     /// Counts by the whole codes, because different categories can have the same rank.
