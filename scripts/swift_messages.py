@@ -128,6 +128,8 @@ class Scope:
 
     def literals(self, group: Group, owner: str = "", callee: str = "", inside: bool = False) -> Iterator[Literal]:
         for offset, child in group.children:
+            if isinstance(child, Group) and '"' not in child.source:
+                continue
             before = group.code[:offset]
             statement = re.sub(r"\s+(?=[?:+.])|(?<=[=:])\s+", " ", before[-400:]).rstrip().rpartition("\n")[2]
             is_message = (callee, labels(before)[-1]) in self.parameters if callee else self.holds(statement, inside)
