@@ -7,7 +7,7 @@ fonts and compiled the scripts.
 from collections import defaultdict
 from urllib.parse import urlsplit
 
-from support.server import starts_by_port
+from support.server import starts_by_port, stopped_ports
 
 STORAGE = "cookies,local_storage,indexeddb,cache_storage,service_workers"
 
@@ -23,13 +23,17 @@ class ContextPool:
         """Returns a page without cookies or stored data. With `is_fresh`, its context is new, and is not used again."""
         # Another server on the same port would have other recordings at the cached addresses.
         is_reused = not is_fresh and base.startswith("http")
-        key = (base, starts_by_port[urlsplit(base).port], repr(options)) if is_reused else None
+        # The size of the window is the one option that a page can change.
+        fixed_options = options | {"viewport": None}
+        key = (base, starts_by_port[urlsplit(base).port], repr(fixed_options)) if is_reused else None
         if self.idle[key]:
             context = self.idle[key].pop()
             page = context.new_page()
             devtools = context.new_cdp_session(page)
             devtools.send("Storage.clearDataForOrigin", {"origin": base, "storageTypes": STORAGE})
             devtools.detach()
+            if page.viewport_size != options["viewport"]:
+                page.set_viewport_size(options["viewport"])
         else:
             context = self.browser.new_context(base_url=base, **options)
             if self.init_script:
@@ -40,7 +44,7 @@ class ContextPool:
 
     def release(self, context) -> None:
         key = self.keys.pop(context)
-        if key is None:
+        if key is None or urlsplit(key[0]).port in stopped_ports:
             context.close()
             return
         if context not in self.blank_pages:
