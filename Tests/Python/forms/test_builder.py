@@ -112,7 +112,7 @@ def test_a_foreign_form_lists_what_it_loses_and_comes_back_from_its_file(page):
 
 
 @pytest.mark.slow(release=True)
-def test_settings_change_a_form_as_far_as_it_is_not_locked(site, page):
+def test_settings_change_a_form_as_far_as_it_is_not_locked(site, new_page):
     why = {"name": "why", "kind": "text", "match": "answer", "normalisation": [], "when": {"safe": ["no"]}}
     team = FormTeam(site, [choice("safe", label_descriptions={"no": "Harmful"}), why, choice("spare")])
 
@@ -121,8 +121,9 @@ def test_settings_change_a_form_as_far_as_it_is_not_locked(site, page):
         expect(page.locator("#settings-unsaved")).to_be_hidden()
         return team.call("lead", "GET", team.path)["form"]["questions"]
 
+    page = new_page(site.base)
     page.on("dialog", lambda dialog: dialog.accept())
-    page.goto(f"{team.path}/settings")
+    log_in(page, "lead", f"{team.path}/settings")
     part(page, "spare").get_by_role("button", name="Remove").click()
     page.reload()
     expect(page.locator("#settings-unsaved")).to_be_visible()
@@ -138,9 +139,10 @@ def test_settings_change_a_form_as_far_as_it_is_not_locked(site, page):
 
 
 @pytest.mark.slow
-def test_sources_take_a_table_with_the_pictures_that_it_names(site, page):
+def test_sources_take_a_table_with_the_pictures_that_it_names(site, new_page):
     team = FormTeam(site, [choice("fits")], rows=(), fields=[{"name": "image", "type": "image"}, {"name": "caption"}])
-    page.goto(f"{team.path}/sources")
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/sources")
     expect(page.locator("#drop")).to_contain_text("image and caption")
     expect(page.locator("#cutting")).to_be_hidden()
     page.locator("#files").set_input_files([GALLERY / "check-caption.jsonl", *GALLERY.glob("*.png")])
@@ -170,10 +172,11 @@ def test_rankings_options_trees_and_relations_can_be_built(site, page):
 
 
 @pytest.mark.slow
-def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page):
+def test_a_question_is_added_under_settings_and_asked_alone(site, new_page):
     team = Team(site, ["ann"], 1)
     team.answer("ann", "cat")
-    page.goto(f"{team.path}/settings")
+    page = new_page(site.base)
+    log_in(page, "lead", f"{team.path}/settings")
     page.get_by_role("link", name="Add a question or show another column").click()
     page.get_by_role("button", name="Add a question").click()
     added = page.locator(".form-parts > details[open]").last
@@ -198,12 +201,11 @@ def test_a_question_is_added_under_settings_and_asked_alone(site, page, new_page
     form = team.call("lead", "GET", team.path)["form"]
     name = form["questions"][1]["name"]
 
-    desk = new_page(site.base)
-    open_form(desk, "ann", team.id)
-    expect(slot(desk, name)).to_be_visible()
-    expect(slot(desk, "label")).to_have_count(0)
-    with desk.expect_response("**/annotation"):
-        desk.keyboard.press("4")
+    open_form(page, "ann", team.id)
+    expect(slot(page, name)).to_be_visible()
+    expect(slot(page, "label")).to_have_count(0)
+    with page.expect_response("**/annotation"):
+        page.keyboard.press("4")
     assert json.loads(team.tasks()[0]["consensus"]["label"]) == {"label": "cat", name: 4}
 
 

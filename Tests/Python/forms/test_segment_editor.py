@@ -8,7 +8,7 @@ import pytest
 import soundfile
 from playwright.sync_api import expect
 
-from support.browser import NARROW, faults_of, log_in
+from support.browser import NARROW, faults_of, log_in, turn_off_autoplay
 from support.form_pages import answers, check_look, open_form, press, slot
 from support.forms import FormTeam, choice
 from support.recordings import SOUNDS
@@ -74,7 +74,9 @@ def test_undoing_a_rating_keeps_the_segments_and_their_own_steps(site, new_page)
 @pytest.mark.slow
 def test_a_minute_of_two_speakers_by_keyboard_alone(site, new_page):
     team = dialogue(site, [TURNS, WORDS], 60)
-    page = ready(open_form(new_page(site.base), "ann", team.id))
+    page = new_page(site.base)
+    turn_off_autoplay(page)
+    ready(open_form(page, "ann", team.id))
     for keys, typed in [("Alt+Shift+n", "zero"), ("Alt+Shift+n 2", "one"), ("Alt+Shift+r", "Bo")]:
         press(page, keys)
         page.keyboard.type(typed + "\n")
@@ -113,7 +115,7 @@ def test_words_follow_splits_joins_and_undoing_in_a_suggestion(site, new_page):
     given = said((0, 4000, "A", "aa bb"), (2000, 5000, "B", "cc"), (6000, 9000, "A", "dd ee"))
     team.import_rows([{"task": team.tasks()[0]["id"], "model": "m"} | given], "&as=predictions")
     page = new_page(site.base)
-    page.add_init_script("localStorage['quorum.player'] = JSON.stringify({autoplay: false})")
+    turn_off_autoplay(page)
     ready(open_form(page, "ann", team.id))
     words, status = page.locator(".about-segment textarea"), page.locator(".segment-status")
     press(page, "ArrowDown Alt+Shift+j")

@@ -5,7 +5,7 @@ import json
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import NARROW, log_in
+from support.browser import NARROW, log_in, turn_off_autoplay
 from support.form_imports import EmptyForm, fields_of, lines, zipped
 from support.form_pages import SELECT, answer_form, answers, check_look, fill_form, open_form, press, slot
 from support.forms import FormTeam, choice
@@ -160,7 +160,7 @@ def test_relations_follow_segments_that_are_joined_and_nudged(site, new_page):
     turns = [{"start": 150 * n, "end": 150 * n + 100, "speaker": name} for n, name in enumerate("ABA")]
     team.vote({"turns": turns, "replies": [link(2, 1)]})
     page = new_page(site.base)
-    page.add_init_script("localStorage['quorum.player'] = JSON.stringify({autoplay: false})")
+    turn_off_autoplay(page)
     log_in(page, "ann", f"/annotate/{team.id}")
     page.get_by_role("button", name="1 answer today").click()
     page.get_by_role("button", name="turns:").click()

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import faults_of, go_to, log_in, more_actions
+from support.browser import faults_of, go_to, log_in, more_actions, start_session
 from support.desk import Team
 from support.form_pages import check_look
 from support.forms import FormTeam, choice
@@ -52,7 +52,7 @@ def test_a_lead_of_a_text_project_has_ten_pages(site, new_page):
 def test_an_anchor_opens_its_folded_section(site, new_page):
     team = Team(site, ["ann", "bob"], 2)
     page = new_page(site.base)
-    log_in(page, "lead", "/healthz")
+    start_session(page, "lead")
     anchors = {"sources": "storage", "settings": "labels", "people": "allocations", "model": "compare"}
     for name, anchor in anchors.items():
         page.goto(f"{team.path}/{name}#{anchor}")

@@ -7,7 +7,7 @@ import pytest
 import soundfile
 from playwright.sync_api import expect
 
-from support.browser import log_in, wait_until_ready
+from support.browser import log_in, turn_off_autoplay, wait_until_ready
 from support.cuts import bursts, current_tasks, download, samples_of
 
 RATE = 16_000
@@ -46,7 +46,7 @@ def desk(site, ada, new_page, request):
     assert site.answer(ada, project, "first")
     page = new_page(site.base)
     page.project, page.tasks = project, current_tasks(site.lead, project)
-    page.add_init_script("localStorage['quorum.player'] ??= JSON.stringify({autoplay: false})")
+    turn_off_autoplay(page)
     page.add_init_script(CATCH_EXCERPTS)
     log_in(page, ada, f"/annotate/{project['id']}")
     expect(page.get_by_role("button", name="Play what comes after")).to_be_enabled()

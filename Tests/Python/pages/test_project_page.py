@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from playwright.sync_api import expect
 
-from support.browser import log_in
+from support.browser import log_in, start_session
 from support.planning import DAY, NAMES, Project, sqlite_team  # noqa: F401
 
 # ruff: noqa: F811
@@ -14,7 +14,7 @@ from support.planning import DAY, NAMES, Project, sqlite_team  # noqa: F401
 @pytest.fixture
 def page(sqlite_team, new_page):
     page = new_page(sqlite_team.base)
-    log_in(page, "lead", "/account")
+    start_session(page, "lead")
     return page
 
 

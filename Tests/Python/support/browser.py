@@ -53,11 +53,15 @@ FIND_LAYOUT_FAULTS = """() => {
 }"""
 
 
-def log_in(page, name: str, destination: str) -> None:
-    """Starts a session in the page's browser and opens the destination."""
+def start_session(page, name: str) -> None:
+    """Logs the page's browser in, without loading a page."""
     response = page.context.request.post(
         "/api/v1/session", data={"name": name, "password": PASSWORD}, headers={"X-Quorum-Request": "1"})
     assert response.ok, response.text()
+
+
+def log_in(page, name: str, destination: str) -> None:
+    start_session(page, name)
     page.goto(destination)
 
 
@@ -120,6 +124,11 @@ def wait_until_ready(page) -> None:
     """Waits until the page has drawn itself and has no request open, unless `page.can_be_ready` is false."""
     if page.can_be_ready:
         page.locator(READY).wait_for(state="attached")
+
+
+def turn_off_autoplay(page) -> None:
+    """Takes effect with the next load. A page redraws on every frame while it plays audio."""
+    page.add_init_script("localStorage['quorum.player'] ??= JSON.stringify({autoplay: false})")
 
 
 def hold_requests(page, pattern: str) -> list:
