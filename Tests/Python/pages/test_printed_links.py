@@ -6,14 +6,16 @@ import subprocess
 
 import pytest
 
-from support.program import REPOSITORY, quorum_binary
+from support.page_bundle import pages_environment
+from support.program import quorum_binary
 from support.server import PASSWORD, PATIENCE_SECONDS
 
 
 @contextlib.contextmanager
 def setup_link(folder, *options):
-    command = [quorum_binary(), "serve", "--port", "0", "--static", REPOSITORY / "static", *options]
-    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as server:
+    command = [quorum_binary(), "serve", "--port", "0", *options]
+    environment = os.environ | pages_environment()
+    with subprocess.Popen(command, cwd=folder, env=environment, stdout=subprocess.PIPE, text=True) as server:
         try:
             yield next(line.split()[-1] for line in server.stdout if line.startswith("Set-up link: "))
         finally:
