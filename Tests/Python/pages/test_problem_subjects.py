@@ -13,7 +13,9 @@ from support.run_size import IS_WHOLE
 from support.subject_case import all_cases
 
 # Draws a report as the check page does, and reads the problem that a check has found.
-READ_PROBLEM = """async ([report, check]) => {
+# The report comes as text, which Playwright transfers much faster than an object.
+READ_PROBLEM = """async ([json, check]) => {
+  const report = JSON.parse(json);
   const { reportBody } = await import("/static/js/report/report-view.js");
   const { problemName } = await import("/static/js/report/checks.js");
   const { locateRow } = await import("/static/js/check/file-report.js");
@@ -35,7 +37,7 @@ READ_PROBLEM = """async ([report, check]) => {
 
 @pytest.fixture(scope="module")
 def reports(tmp_path_factory):
-    """Each case with the report that the server would store for it."""
+    """Each case with the JSON of the report that the server would store for it."""
     measured = []
     for case in all_cases():
         # Naming an observation's check would make it a defect.
@@ -44,7 +46,7 @@ def reports(tmp_path_factory):
             [quorum_binary(), "measure", *arguments, "--json", "-", "--fail-on", "none"],
             env=os.environ | {"QUORUM_SURFACE": "server"}, capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"{case.check}: {done.stderr}"
-        measured.append((case, json.loads(done.stdout)))
+        measured.append((case, done.stdout))
     return measured
 
 
@@ -55,7 +57,8 @@ def test_every_problem_names_its_subject_in_the_language_of_the_reader(language,
     log_in(page, "lead", "/check")
     faults = []
     for case, report in reports:
-        statement = next((each["statement"] for each in report["problems"] if case.check in each["checks"]), None)
+        problems = json.loads(report)["problems"]
+        statement = next((each["statement"] for each in problems if case.check in each["checks"]), None)
         if statement is None:
             faults.append(f"{case.check} has not found {case.subject!r}")
             continue
