@@ -10,7 +10,18 @@ from support.browser import faults_of, log_in, more_actions
 from support.cuts import bursts
 from support.dictation import Dictation
 from support.erasure import deployment
-from support.speech_states import BASE, DAMAGED, INSTALL, OWN, PLAN, STATES, caption, create_speech_project, show_state
+from support.speech_states import (
+    BASE,
+    DAMAGED,
+    INSTALL,
+    LOCAL,
+    OWN,
+    PLAN,
+    STATES,
+    caption,
+    create_speech_project,
+    show_state,
+)
 
 OFFER = "Let Whisper write the first transcripts"
 
@@ -45,6 +56,10 @@ def test_the_states_are_responses_that_the_api_describes(site):
             [call] = [calls["get"] for path, calls in api["paths"].items() if path.endswith(f"{{project}}/{resource}")]
             [content] = call["responses"]["200"]["content"].values()
             jsonschema.validate(state[resource], content["schema"] | {"components": api["components"]})
+
+
+def test_the_states_offer_the_models_that_the_server_offers(site, project):
+    assert site.lead.call("GET", f"/api/v1/projects/{project}/model/local") | {"install_command": None} == LOCAL
 
 
 @pytest.mark.slow
@@ -215,8 +230,7 @@ def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_pa
         project.call("PUT", "model", {"api": "transcriptions", "name": BASE, "automatic": False})
         project.call("PUT", "storage/rules", {"types": [], "needs_consent": True, "needs_licence": False})
         page = new_page(service.visitor.base)
-        local = project.call("GET", "model/local") | {"install_command": None}
-        page.route("**/model/local", lambda route: route.fulfill(json=local))
+        page.route("**/model/local", lambda route: route.fulfill(json=LOCAL))
         log_in(page, "lead", f"{project.root}/speech")
         step = page.locator("#captions")
 
@@ -245,7 +259,7 @@ def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_pa
         named.get_by_role("button", name="Try again").click()
         expect(named).to_contain_text("Number 2 in line")
 
-        page.goto(project.root.replace("/projects", "/storage"))
+        page.goto(f"{project.root}/sources#storage")
         expect(page.get_by_role("row", name="Files waiting for captions")).to_contain_text("Counts against the quota2")
         page.get_by_role("combobox", name="Whose data").fill("speaker 0")
         page.get_by_role("button", name="Preview").click()

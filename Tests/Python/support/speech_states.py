@@ -9,6 +9,11 @@ INSTALL = "python -m pip install 'quorum-data[training]'"
 PLAN = {
     "obstacle": None, "install_command": None, "base_model": BASE, "clips": 212, "seconds": 3840, "min_clips": 5,
     "estimated_seconds": 2400, "uses_gpu": False}
+# To answer `model/local`, the server starts Python and looks for the installed packages.
+LOCAL = {"install_command": None, "models": [
+    {"name": f"openai/whisper-{size}", "megabytes": megabytes, "english_only": size.endswith(".en"),
+     "recommended": size == "small", "training": None}
+    for size, megabytes in {"tiny": 155, "tiny.en": 155, "base": 295, "small": 971, "large-v3-turbo": 1622}.items()]}
 OPENING = "Today we bake a simple loaf, and as on every other morning we"
 RESULT = {
     "outcome": "better", "only_these_recordings": False, "clips": 40, "leaked_clips": 0, "words": 1800,
@@ -131,7 +136,7 @@ def show_state(page, site, project: int, state: str) -> None:
     responses = usual | STATES[state]
     responses["model"] = site.lead.call("GET", f"{root}/model") | responses.get("model", {})
     responses["source-search?state=failed"] = {"sources": [{"id": 1, "failure": "The disk is full."}]}
-    responses["model/local"] = site.lead.call("GET", f"{root}/model/local") | {"install_command": None}
+    responses["model/local"] = LOCAL
 
     def respond(route):
         body = responses.get(route.request.url.partition(f"{root}/")[2])
