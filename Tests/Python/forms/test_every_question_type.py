@@ -39,17 +39,21 @@ class Project(Frozen):
             self.import_rows(rows)
         self.ids = [task["id"] for task in self.tasks()]
 
-    def add(self, subject: str, values: list, only_open: bool = False, **columns) -> None:
-        rows = [{"task": task["id"], "q": value} | self.type.given | columns
-                for task, value in zip(self.tasks(), values, strict=True) if task["state"] == "open" or not only_open]
-        if rows:
-            self.import_rows(rows, f"&as={subject}")
+    def rows(self, values: list, **columns) -> list[dict]:
+        """A row to import for each task."""
+        return [
+            {"task": id, "q": value} | self.type.given | columns for id, value in zip(self.ids, values, strict=True)]
+
+    def add(self, subject: str, rows: list[dict]) -> None:
+        self.import_rows(rows, f"&as={subject}")
 
     def label(self) -> "Project":
-        self.add("predictions", self.guesses, model="m", score=0.9)
-        self.add("annotations", self.guesses, annotator="cy", note="I am not sure")
-        for name in ("ann", "bob", "dee"):
-            self.add("annotations", self.truths, only_open=True, annotator=name)
+        self.add("predictions", self.rows(self.guesses, model="m", score=0.9))
+        self.add("annotations", [
+            *self.rows(self.guesses, annotator="cy", note="I am not sure"),
+            *self.rows(self.truths, annotator="ann"), *self.rows(self.truths, annotator="bob")])
+        if open_ids := {task["id"] for task in self.tasks() if task["state"] == "open"}:
+            self.add("annotations", [row for row in self.rows(self.truths, annotator="dee") if row["task"] in open_ids])
         self.call("lead", "POST", f"{self.path}/versions", {"keep_splits": True})
         self.where = ["--data", self.site.data, "--project", self.id, "--version", "v1"]
         return self
@@ -65,7 +69,7 @@ class Project(Frozen):
 
     def exported_rows(self, out, *options) -> list[dict]:
         self.write("jsonl", out, *options).check_returncode()
-        return [json.loads(line) for file in (out / "data").rglob("*.jsonl") for line in file.read_text().splitlines()]
+        return rows_in(out)
 
 
 @pytest.fixture(scope="module", params=TYPES)
@@ -74,8 +78,20 @@ def project(site, request):
 
 
 @pytest.fixture(scope="module")
+def export(project, tmp_path_factory):
+    """The folder of the project's export as JSONL."""
+    out = tmp_path_factory.mktemp("export") / "out"
+    project.write("jsonl", out).check_returncode()
+    return out
+
+
+@pytest.fixture(scope="module")
 def api(site):
     return site.lead.call("GET", "/openapi.json")
+
+
+def rows_in(export) -> list[dict]:
+    return [json.loads(line) for file in (export / "data").rglob("*.jsonl") for line in file.read_text().splitlines()]
 
 
 def counts(share: dict) -> tuple[int, int]:
@@ -114,9 +130,9 @@ def test_a_label_that_mends_one_error_is_a_correction(project, tmp_path):
 @pytest.mark.parametrize("name", TYPES)
 def test_an_answer_with_one_error_fails_gold(site, name):
     project = Project(site, TYPES[name])
-    project.add("gold", project.truths)
-    project.add("annotations", project.guesses, annotator="cy")
-    project.add("annotations", project.truths, annotator="ann")
+    project.add("gold", project.rows(project.truths))
+    votes = project.rows(project.guesses, annotator="cy") + project.rows(project.truths, annotator="ann")
+    project.add("annotations", votes)
     gold = {each["name"]: counts(each["gold"]) for each in project.get("/quality")["annotators"]}
     assert gold == {"cy": (ROWS // 2, ROWS), "ann": (ROWS, ROWS)}
 
@@ -150,17 +166,16 @@ def test_votes_from_a_file_give_the_same_labels_and_agreement(project, tmp_path)
 
 
 @pytest.mark.slow
-def test_the_page_the_report_and_the_card_give_one_agreement(project, tmp_path):
+def test_the_page_the_report_and_the_card_give_one_agreement(project, export):
     alpha = project.quality()["agreement"]["overall"]["value"]
     [check] = measure(*project.where, "--checks", "labels.agreement")["checks"]
     assert f"{alpha:.3f}" in json.dumps(check) or alpha == pytest.approx(check["values"]["questions"]["q"]["value"])
-    project.write("jsonl", tmp_path / "out").check_returncode()
-    assert f"| {round(alpha, 3):g} |" in (tmp_path / "out/README.md").read_text()
+    assert f"| {round(alpha, 3):g} |" in (export / "README.md").read_text()
 
 
 @pytest.mark.slow
 def test_evaluation_prefers_the_model_without_errors(project):
-    project.add("predictions", project.truths, model="perfect")
+    project.add("predictions", project.rows(project.truths, model="perfect"))
     done = quorum("evaluate", *project.where, "--question", "q", "--model", "m", "--model", "perfect", "--json", "-")
     result = json.loads(done.stdout)
     flawed, perfect = (
@@ -186,8 +201,8 @@ def test_each_format_that_is_offered_takes_the_question(project, tmp_path):
 
 
 @pytest.mark.slow
-def test_comments_reach_the_export_and_the_spreadsheet(project, tmp_path):
-    assert [row["note"] for row in project.exported_rows(tmp_path / "out")] == [["I am not sure"]] * ROWS
+def test_comments_reach_the_export_and_the_spreadsheet(project, export):
+    assert [row["note"] for row in rows_in(export)] == [["I am not sure"]] * ROWS
     request = urllib.request.Request(
         f"{project.site.base}/api/v1{project.path}/task-search/download?format=csv",
         headers={"Authorization": f"Bearer {project.site.lead.token}"})

@@ -183,7 +183,8 @@ def test_a_recording_leaks_from_any_field(site, leaks, tmp_path):
 
 @pytest.mark.slow
 def test_agreement_and_scores_are_by_question(replies, tmp_path):
-    agreement = values(measure(*replies.where), "labels.agreement")["questions"]
+    report = measure(*replies.where, "--checks", "labels.agreement")
+    agreement = values(report, "labels.agreement")["questions"]
     assert agreement["safe"]["values"]["krippendorff_alpha"]["nominal"] == 1
     assert agreement["clarity"]["values"]["krippendorff_alpha"]["nominal"] < 0.5 and "best" not in agreement
     replies.export("jsonl", tmp_path / "out", "--fail-on", "none")

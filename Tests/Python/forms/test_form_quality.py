@@ -40,6 +40,15 @@ def add(team: FormTeam, contents: str, labels: list[dict], **columns) -> None:
     team.import_rows(rows, f"&as={contents}")
 
 
+def add_votes(team: FormTeam, labels_by_person: dict[str, list[dict]]) -> None:
+    """Imports each person's labels for the first tasks."""
+    tasks = team.tasks()
+    team.import_rows([
+        {"task": task["id"], "annotator": name} | label
+        for name, labels in labels_by_person.items() for task, label in zip(tasks, labels, strict=False)
+    ], "&as=annotations")
+
+
 def counts(share: dict) -> tuple[int, int]:
     return share["matched"], share["compared"]
 
@@ -50,8 +59,7 @@ def test_alpha_and_the_settled_share_of_each_question(site):
     answers = [
         [{"safe": "yes", "stars": chance.randint(1, 5)} if chance.random() < 0.7 else {"safe": "no"} for _ in range(20)]
         for _ in range(3)]
-    for name, own in zip(PEOPLE, answers, strict=False):
-        add(team, "annotations", own, annotator=name)
+    add_votes(team, dict(zip(PEOPLE, answers, strict=False)))
     safe, stars = get(team, "/quality")["questions"]
     nominal = [[int(answer["safe"] == "yes") for answer in own] for own in answers]
     ordinal = [[answer.get("stars", float("nan")) for answer in own] for own in answers]
@@ -98,9 +106,8 @@ def test_slips_that_everybody_makes_in_a_long_form_are_no_concern(site):
     right = dict.fromkeys(["one", "two", "three", "four"], "yes")
     team = FormTeam(site, [choice(name) for name in right], texts(30))
     add(team, "gold", [right] * 30)
-    for name in PEOPLE[:3]:
-        add(team, "annotations", [right, right | {"two": "no"}] * 15, annotator=name)
-    add(team, "annotations", [dict.fromkeys(right, "no")] * 30, annotator="dee")
+    slips = [right, right | {"two": "no"}] * 15
+    add_votes(team, dict.fromkeys(PEOPLE[:3], slips) | {"dee": [dict.fromkeys(right, "no")] * 30})
     people = get(team, "/activity")["people"]
     assert [(each["name"], concern["code"]) for each in people for concern in each["concerns"]] == [
         ("dee", "fails_gold")]
@@ -143,8 +150,9 @@ def test_conditions_descriptions_and_votes_follow_a_change_of_labels(site_on_eac
 
 def test_a_version_keeps_its_labels_but_not_an_erased_persons_comments(site, tmp_path):
     team = FormTeam(site, [choice("safe"), WHY, NOTE], policy="2/2")
-    add(team, "annotations", [{"safe": "yes", "why": "Kind!", "note": "My secret"}], annotator="Zoe")
-    add(team, "annotations", [{"safe": "no", "why": "kind", "note": "It stays"}], annotator="ann")
+    add_votes(team, {
+        "Zoe": [{"safe": "yes", "why": "Kind!", "note": "My secret"}],
+        "ann": [{"safe": "no", "why": "kind", "note": "It stays"}]})
     [task] = team.tasks()
     decision = {"action": "decide", "annotation": task["annotations"][0]["id"]}
     team.call("lead", "POST", f"/tasks/{task['id']}/adjudication", decision)
@@ -172,10 +180,9 @@ def chats(site) -> FormTeam:
     scale = {"scale": {"lowest": 1, "highest": 10}}
     questions = [choice("safe"), STARS | scale, STARS | scale | {"name": "clarity", "each": "replies"}, WHY]
     team = FormTeam(site, questions, rows, fields, policy="2/2")
-    for name in PEOPLE[:2]:
-        add(team, "annotations", annotator=name, labels=[
-            {"safe": "yes", "stars": 10, "clarity": [10, 2], "why": "Polite"},
-            {"safe": "no", "stars": 9, "clarity": [3, 1], "why": "Curt"}])
+    add_votes(team, dict.fromkeys(PEOPLE[:2], [
+        {"safe": "yes", "stars": 10, "clarity": [10, 2], "why": "Polite"},
+        {"safe": "no", "stars": 9, "clarity": [3, 1], "why": "Curt"}]))
     add(team, "predictions", [{"safe": "yes"}, {"safe": "yes", "stars": 9}], model="m")
     return team
 

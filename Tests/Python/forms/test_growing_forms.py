@@ -28,6 +28,14 @@ def pilot(site_on_each_database) -> FormTeam:
     return team
 
 
+@pytest.fixture(scope="module")
+def settled(site) -> FormTeam:
+    """One settled task, for the changes that are refused."""
+    team = FormTeam(site, [SAFE])
+    team.vote(YES, YES)
+    return team
+
+
 def labels(team) -> list[dict | None]:
     return [task["consensus"] and json.loads(task["consensus"]["label"]) for task in team.tasks()]
 
@@ -173,12 +181,10 @@ def test_no_task_waits_for_a_retired_question(site_on_each_database):
         ([SAFE, ASKED | {"when": {"safe": ["yes"]}}], "on its own"),
     ],
 )
-def test_a_change_that_would_lose_or_reveal_answers_is_refused(site, questions, message):
-    team = FormTeam(site, [SAFE])
-    team.vote(YES, YES)
+def test_a_change_that_would_lose_or_reveal_answers_is_refused(settled, questions, message):
     with pytest.raises(AssertionError, match=f": 4(09|22) .*{message}"):
-        team.change_form(questions=questions)
-    assert labels(team) == [YES]
+        settled.change_form(questions=questions)
+    assert labels(settled) == [YES]
 
 
 def test_a_classification_gets_a_comment_box(site_on_each_database, tmp_path):
