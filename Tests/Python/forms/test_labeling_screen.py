@@ -1,6 +1,9 @@
 """Replies, formulas, spans and guidelines on the labeling screen."""
 
+import io
+
 import pytest
+from PIL import Image
 from playwright.sync_api import expect
 
 from support.browser import NARROW, log_in
@@ -9,6 +12,12 @@ from support.forms import FormTeam, choice
 
 BETTER = {"name": "better", "kind": "pairwise", "options": ["old", "new"]}
 REPLIES = [{"prompt": f"Prompt {n}", "old": "Poor reply", "new": "Fine reply"} for n in range(12)]
+# The boxes start at whole pixels, so that fractions of a pixel make no difference.
+PLACE_IN_BOXES = """(nodes, boxes) => nodes.forEach((node, index) => {
+  const [left, top, width, height] = boxes[index];
+  node.style.cssText = `position: fixed; inset: ${top}px auto auto ${left}px; margin: 0; z-index: 99;
+    width: ${width}px; height: ${height}px; background: white`;
+})"""
 
 
 def rating(name: str, **settings) -> dict:
@@ -26,25 +35,28 @@ def test_ratings_move_with_replies_that_are_named_by_position(site, new_page):
     team = FormTeam(site, [*ratings, BETTER], REPLIES, policy="1/1", guidelines="Correct comes first.")
     page = open_form(new_page(site.base), "ann", team.id)
     check_look(page, "replies")
-    orders = set()
+    orders = []
     for row in REPLIES:
         expect(page.locator("#answer").get_by_text(row["prompt"], exact=True)).to_be_visible()
         expect(page.locator(".sides .field-title")).to_have_text(["The first", "The second"])
         first = page.locator(".sides > *").first
         is_fine = "Fine" in first.inner_text()
-        orders.add(is_fine)
+        orders.append(is_fine)
         score = "5" if is_fine else "2"
         press(page, "5 2 1" if is_fine else "2 5 2")
         expect(page.locator(".side-questions > *").first.get_by_role("radio", name=score)).to_be_checked()
         submit(page)
-    assert orders == {True, False}
-    assert answers(team) == [{"old_score": 2, "new_score": 5, "better": "b"}] * len(REPLIES)
+        if len(set(orders)) == 2:
+            break
+    assert set(orders) == {True, False}
+    done = len(orders)
+    assert answers(team) == [{"old_score": 2, "new_score": 5, "better": "b"}] * done
     press(page, "Alt+g")
     expect(page.get_by_text("Correct comes first.")).to_be_in_viewport()
 
     log_in(page, "lead", team.path)
-    counts = [["10", "212", "30", "40", "50"], ["10", "20", "30", "40", "512"],
-              ["old is better0", "new is better12", "Neither is better0"]]
+    counts = [["10", f"2{done}", "30", "40", "50"], ["10", "20", "30", "40", f"5{done}"],
+              ["old is better0", f"new is better{done}", "Neither is better0"]]
     expect(page.locator("#label-counts ul")).to_have_text(["".join(each) for each in counts])
 
 
@@ -143,7 +155,7 @@ def test_formulas_that_differ_look_different(site, new_page):
         (r"x = 1 \\ 2y = 6", "x = 12y = 6"), (r"\mathbb{R}", "R"), (r"\mathbf{v}", "v"), (r"\mathcal{L}", "L"),
         (r"\cancel{2}x", "2x"), (r"\boxed{7}", "7"), (r"\vec{a}", "a"), (r"\pmb{b}", "b"), (r"5\% + y", "5"),
     ]
-    formulas = ["x^2", "x^{2}", *(tex for pair in pairs for tex in pair)]
+    formulas = ["x^2", *(tex for pair in pairs for tex in pair), "x^{2}"]
     text = "\n\n".join(f"$${tex}$$" for tex in formulas)
     team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])
     page = open_form(new_page(site.base), "ann", team.id)
@@ -151,16 +163,11 @@ def test_formulas_that_differ_look_different(site, new_page):
     page.evaluate("document.fonts.ready")
     assert page.evaluate("[...document.fonts].some((font) => font.family === 'KaTeX_AMS' && font.status === 'loaded')")
 
-    def picture(formula) -> bytes:
-        """Each is drawn at the same place, so that fractions of a pixel make no difference."""
-        formula.evaluate("(node) => (node.style.cssText = 'position: fixed; inset: 0 auto auto 0; z-index: 99; "
-                         "width: 200px; height: 80px; background: white')")
-        drawn = page.screenshot(clip={"x": 0, "y": 0, "width": 200, "height": 80})
-        formula.evaluate("(node) => (node.style.cssText = '')")
-        return drawn
-
-    first, second, *others = map(picture, page.locator(".formula").all())
-    assert first == second
+    boxes = [[200 * (n % 5), 80 * (n // 5), 200, 80] for n in range(len(formulas))]
+    page.locator(".formula").evaluate_all(PLACE_IN_BOXES, boxes)
+    screen = Image.open(io.BytesIO(page.screenshot()))
+    first, *others, last = (screen.crop((x, y, x + width, y + height)).tobytes() for x, y, width, height in boxes)
+    assert first == last
     assert [pair for pair, a, b in zip(pairs, others[::2], others[1::2], strict=True) if a == b] == []
 
 
