@@ -1,4 +1,4 @@
-"""Takes a job of the gallery from its sample file through three annotators in Chromium to a version."""
+"""Takes a job of the gallery from its sample file through three annotators to a version."""
 
 import json
 import subprocess
@@ -103,10 +103,14 @@ class LabeledJob:
         self.project = site.lead.call("GET", path)
         for name in PEOPLE:
             site.lead.call("POST", f"{path}/members", {"name": name, "role": "annotator"})
+        # The second person is offered the texts of the first. The third would see what the second sees.
+        for name in PEOPLE[:2]:
             page.goto("about:blank")
             open_form(page, name, self.project["id"])
             for answer in ANSWERS[job]:
                 answer_form(page, self.project["form"], answer)
+        for answer in ANSWERS[job]:
+            assert site.answer(PEOPLE[2], self.project, answer)
         site.lead.call("POST", f"{path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}, "seed": 1})
 
     def export(self, format: str, out: Path) -> Path:
