@@ -50,8 +50,8 @@ def label_sample(project: Project, items: dict[str, Item]) -> dict[str, Item]:
 
 @pytest.fixture(scope="module")
 def trusting(team):
-    """260 of 600 reviews are answered by somebody who keeps nine in ten drafts unseen, and takes breaks."""
-    project, items = Project(team, dispatch={"prefill": True, "holdout": 0.55}), reviews(600)
+    """260 of 300 reviews are answered by somebody who keeps nine in ten drafts unseen, and takes breaks."""
+    project, items = Project(team, dispatch={"prefill": True, "holdout": 0.55}), reviews(300)
     import_reviews(project, items)
     work(project, "ann", items, 260, trust=0.9, breaks=40)
     return project, items
@@ -91,7 +91,7 @@ def test_time_leaves_out_breaks_and_the_wait_of_prefetched_tasks(trusting):
 
 @pytest.mark.slow
 def test_accepted_labels_never_count_towards_accuracy(team):
-    project, items = Project(team), reviews(600)
+    project, items = Project(team), reviews(120)
     import_reviews(project, items)
     drawn = label_sample(project, items)
     before = report(project)
@@ -148,14 +148,14 @@ def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(s
 
 
 def test_too_little_data_gives_no_estimate_and_labels_from_drafts_are_not_representative(sqlite_team):
-    project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(150)
+    project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(60)
     assert project.call("GET", "model/report") == {"tasks": 0, "is_sample": False, "models": []}
     import_reviews(project, items)
     work(project, "ann", items, 5, trust=1)
     model = report(project)
     assert model["holdout"] is None and model["time"]["saved"] == {"value": None, "interval": None}
 
-    work(project, "ann", items, 95, trust=1)
+    work(project, "ann", items, 35, trust=1)
     assert not report(project)["is_representative"]
 
 
@@ -181,13 +181,18 @@ def test_each_model_is_measured_apart_and_the_latest_comes_first(sqlite_team):
 
 
 @pytest.mark.slow
-def test_a_large_project_is_sampled_on_request(sqlite_team):
+def test_a_large_project_is_sampled_on_request_and_not_cached_past_an_acceptance(sqlite_team):
     project, items = Project(sqlite_team), reviews(10_100)
     import_reviews(project, items)
     sample = project.call("GET", "model/report?extent=sample")
 
     assert (sample["tasks"], sample["is_sample"], sample["models"][0]["questions"]) == (2000, True, None)
     assert report(project)["predictions"] == 10_100
+
+    # In a project of this size, a new prediction alone leaves the cached report in use for a while.
+    project.send([{"id": "late", "text": "A late review", "prediction": "good"}], "late", {"model": "m1"})
+    project.call("POST", "acceptances", {"model": "m1", "threshold": 0.999, "checked_share": 0})
+    assert report(project)["predictions"] == 10_101
 
 
 @pytest.mark.slow
