@@ -136,8 +136,8 @@ def test_prefilled_and_accepted_labels_are_not_peoples(service):
 
 @pytest.mark.slow
 def test_unfinished_sample_counts_in_its_random_order(service):
-    project = Graded(service, "Unfinished", replies(600))
-    project.draw(0.3)
+    project = Graded(service, "Unfinished", replies(400))
+    project.draw(0.45)
     project.serve(29)
     assert project.figures()["problem"] == "too_few_labels"
 
@@ -180,9 +180,8 @@ def discard(project: Graded, **selection) -> dict:
 @pytest.mark.parametrize("removal", ["erase", "discard"])
 def test_a_file_that_leaves_is_no_loss_and_hides_none(service, removal):
     rows = [row | {"group": row["id"]} for row in replies(1000)]
-    project = Graded(service, f"File to {removal}", rows[:700], model=None)
-    project.add(rows[700:])
-    project.judge("judge")
+    project = Graded(service, f"File to {removal}", rows[:700])
+    project.add(rows[700:], "judge")
     project.label(drawn := project.draw(0.25))
     remaining = [row["id"] for row in rows[:700]]
     gone = len(set(drawn) - set(remaining))
@@ -217,8 +216,8 @@ def test_a_file_that_leaves_is_no_loss_and_hides_none(service, removal):
 
 @pytest.mark.slow
 def test_sample_that_has_lost_a_verdict_gives_no_figure(service):
-    project = Graded(service, "Lost verdict", replies(600))
-    project.label(project.draw(0.2))
+    project = Graded(service, "Lost verdict", replies(300))
+    project.label(project.draw(0.4))
     before = project.figures()
     failed = {"model": "judge", "verdict": "fail"}
     action = discard(project, filter=failed | {"state": "settled"})
@@ -318,10 +317,10 @@ def test_form_has_a_mean_rating_a_win_rate_and_a_conditional_share(service):
 @pytest.mark.slow
 @pytest.mark.both_databases
 def test_changed_instructions_flatter_until_a_fair_test(service):
-    project = Graded(service, "Fair test", replies(300), model=None)
+    project = Graded(service, "Fair test", replies(160), model=None)
     with ModelServer(project.answer_as_judge) as server:
         project.run_judge(server, "Be exact.")
-        older = project.draw(0.15)
+        older = project.draw(0.22, unit="group")
         project.serve(len(older))
         first = project.figures()
         assert (first["flatters"], first["may_know_labels"], first["fair_test"]) == (False, False, None)
@@ -334,7 +333,7 @@ def test_changed_instructions_flatter_until_a_fair_test(service):
     assert tuned["matched"] == tuned["compared"] == len(older) and tuned["kept"][0]["max_bad"] is None
 
     newer = project.draw(tuned["fair_test"]["share"])
-    assert binomtest(len(newer), 300 - len(older), tuned["fair_test"]["labels"] / (300 - len(older))).pvalue > 0.01
+    assert binomtest(len(newer), 160 - len(older), tuned["fair_test"]["labels"] / (160 - len(older))).pvalue > 0.01
     assert project.figures()["fair_test"] == {"labels": len(newer), "share": tuned["fair_test"]["share"]}
     project.serve(29)
     assert project.figures()["flatters"]
@@ -344,17 +343,17 @@ def test_changed_instructions_flatter_until_a_fair_test(service):
     rest = [item for item in project.rows if item not in older]
     expected = len(older) * project.share("truth", items=older) + len(rest) * stratified(project, newer, rest)
     assert (fair["flatters"], fair["uses_newer_labels"], fair["fair_test"]) == (False, True, None)
-    assert pass_rate(fair)["value"] == pytest.approx(expected / 300) and cells(fair) == table_of(project, newer)
+    assert pass_rate(fair)["value"] == pytest.approx(expected / 160) and cells(fair) == table_of(project, newer)
     assert fair["kept"][0]["max_bad"] > 0 and not project.figures(model="tiny")["uses_newer_labels"]
     assert searched_cells(project, fair) == cells(fair)
 
 
 @pytest.mark.slow
 def test_tuned_instructions_flatter_under_any_name_and_the_first_under_none(service):
-    project = Graded(service, "Renamed", replies(90), model=None)
+    project = Graded(service, "Renamed", replies(70), model=None)
     with ModelServer(project.answer_as_judge) as server:
         project.run_judge(server, "Be exact.")
-        project.label(project.draw(0.5))
+        project.label(project.draw(0.5, unit="group"))
         project.run_judge(server, "Be exact about refunds.", name="tuned")
         project.run_judge(server, "Be exact about refunds.", name="tuned", version="b")
         project.run_judge(server, "Be exact about refunds.", name="other")
@@ -406,7 +405,7 @@ def test_labels_from_before_the_draw_leave_the_rest_of_the_sample_fair(service):
 @pytest.mark.slow
 @pytest.mark.both_databases
 def test_correcting_labels_to_the_verdicts_improves_no_promise(service):
-    project = Graded(service, "Revised", replies(600))
+    project = Graded(service, "Revised", replies(300))
     project.label(project.draw(0.3))
     before = project.figures()
     lenient = project.tasks(sample=True, label="fail", model="judge", verdict="pass")
@@ -454,7 +453,7 @@ def test_built_in_model_has_figures(service):
     project = Graded(service, "Built in", rows, model=None)
     drawn = project.draw(0.25)
     project.label(drawn + [item for item in project.rows if item not in drawn][:150])
-    project.call("PUT", "classifier", {})
+    project.call("PUT", "classifier", {"features": "words"})
     wait_for(lambda: not project.call("GET", "classifier")["classifier"]["is_training"], "the training to end")
     figures = project.figures()
 

@@ -34,24 +34,28 @@ class Graded:
         self.id = int(self.root.rpartition("/")[2])
         # The secret decides which tasks are drawn.
         service.sql(f"UPDATE project SET gold_secret = 1 WHERE id = {self.id}")
-        self.add(rows)
+        self.add(rows, model)
         self.search = Tasks(service.client(), self.id)
-        if model:
-            self.judge(model)
 
-    def add(self, rows: list[dict]) -> None:
+    def add(self, rows: list[dict], model: str | None = None) -> None:
+        """Imports the rows, and their verdicts too if a model is named."""
         self.rows |= {row["id"]: row for row in rows}
         columns = [{name: value for name, value in row.items() if name not in ("truth", "verdict")} for row in rows]
-        self.service.load(self.root, [row | {"text": f"Reply {row['id']}"} for row in columns])
+        items = [row | {"text": f"Reply {row['id']}"} for row in columns]
+        if model:
+            judged = [row | self._verdict(row["id"], model) for row in items]
+            self.service.load(self.root, judged, content="predictions")
+        else:
+            self.service.load(self.root, items)
+
+    def _verdict(self, item: str, model: str) -> dict:
+        return {"id": item, "model": model, "reason": f"Reason {item}"} | self.rows[item]["verdict"]
 
     def call(self, method: str, path: str, body=None, **query):
         return self.service.call(method, f"{self.root}/{path}", body, **query)
 
     def judge(self, model: str, items=None) -> None:
-        verdicts = [
-            {"id": item, "model": model, "reason": f"Reason {item}"} | self.rows[item]["verdict"]
-            for item in items or self.rows]
-        self.service.load(self.root, verdicts, content="predictions")
+        self.service.load(self.root, [self._verdict(item, model) for item in items or self.rows], content="predictions")
 
     def label(self, items, by: str = "ann", truth=lambda row: row["truth"]) -> None:
         answers = [{"id": item, "annotator": by} | truth(self.rows[item]) for item in items]
