@@ -6,7 +6,9 @@ import json
 import os
 import signal
 import subprocess
+import uuid
 import zipfile
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
@@ -47,7 +49,7 @@ class Captions(Voice):
         return list(webvtt.from_string(self.text(job, f"format=vtt&{query}")))
 
 
-def speech(seed: int = 1, sentences: int = 2) -> bytes:
+def speech(seed: int = 1, sentences: int = 1) -> bytes:
     return recording(list(SENTENCES)[:sentences], seed)
 
 
@@ -58,15 +60,17 @@ def blob(content: bytes) -> str:
 
 def made(folder: Path, name: str, *options: str) -> bytes:
     """What FFmpeg makes of some speech."""
-    (folder / "speech.wav").write_bytes(speech(sentences=4))
+    (folder / "speech.wav").write_bytes(speech(sentences=3))
     return ffmpeg(folder / "speech.wav", folder / name, *options).read_bytes()
 
 
-def screen_recording(folder: Path) -> bytes:
-    """The computer's sound, which is silent, comes before the microphone."""
+@pytest.fixture(scope="module")
+def screen(tmp_path_factory) -> bytes:
+    """A screen recording. The computer's sound, which is silent, comes before the microphone."""
     return made(
-        folder, "screen.mkv", "-filter_complex", "[0]volume=0[desktop]", "-map", "[desktop]", "-map", "0",
-        "-c:a", "flac", "-metadata:s:a:1", f"title={MARKER} microphone", "-metadata:s:a:1", "language=eng")
+        tmp_path_factory.mktemp("screen"), "screen.mkv", "-filter_complex", "[0]volume=0[desktop]",
+        "-map", "[desktop]", "-map", "0", "-c:a", "flac", "-metadata:s:a:1", f"title={MARKER} microphone",
+        "-metadata:s:a:1", "language=eng")
 
 
 @pytest.fixture
@@ -85,83 +89,117 @@ def talks(service) -> Captions:
     return Captions(service)
 
 
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def shared_service(request, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("shared")
+    with deployment(folder, request.param, **CaptionModel(folder).environment) as running:
+        yield running
+
+
+@pytest.fixture
+def project(shared_service) -> Captions:
+    """For tests that neither watch the model's process, nor stop the server, nor search its files."""
+    return Captions(shared_service, uuid.uuid4().hex)
+
+
 # Warnings and tracks
 
 
-def test_a_job_has_every_warning_that_the_command_gives_for_its_file(tmp_path, model, talks):
-    mp3 = bytearray(made(tmp_path, "whole.mp3"))
+@dataclass
+class Commanded:
+    """A file, and what `quorum predict` makes of it."""
+
+    path: Path
+    language: str
+    expected_warning: str | None
+    summary: dict
+    captions: str
+
+
+@pytest.fixture(scope="module")
+def commanded(tmp_path_factory, screen) -> list[Commanded]:
+    folder = tmp_path_factory.mktemp("commanded")
+    environment = os.environ | CaptionModel(folder).environment
+    mp3 = bytearray(made(folder, "whole.mp3"))
     mp3[4000:6000] = bytes(range(250)) * 8
     cases = {
-        "clean.wav": (speech(), "en", None),
-        "truncated.wav": (speech()[:-30_000], "en", "corrupt"),
+        "clean.wav": (speech(1, sentences=2), "en", None),
+        "truncated.wav": (speech(1, sentences=2)[:-30_000], "en", "corrupt"),
         "damaged.mp3": (bytes(mp3), "en", "damaged"),
-        "jump.mkv": (made(tmp_path, "made.mkv", "-af", "asetpts='PTS+gte(T,5)*8/TB'", "-c:a", "aac"), "en", "jump"),
-        "screen.mkv": (screen_recording(tmp_path), "en", "2 audio streams"),
-        "silent.wav": (made(tmp_path, "made.wav", "-af", "volume=0"), "en", "no speech was found"),
+        "jump.mkv": (made(folder, "made.mkv", "-af", "asetpts='PTS+gte(T,5)*8/TB'", "-c:a", "aac"), "en", "jump"),
+        "screen.mkv": (screen, "en", "2 audio streams"),
+        "silent.wav": (made(folder, "made.wav", "-af", "volume=0"), "en", "no speech was found"),
         "german.wav": (speech(2), "de", "sounds like en"),
         "klingon.wav": (speech(3), "tlh", "does not know the language tlh"),
-        "unheard.wav": (speech(4), MUTE, "heard no speech"),
+        "unheard.wav": (speech(4, sentences=2), MUTE, "heard no speech"),
     }
+    results = []
     for name, (content, language, expected) in cases.items():
-        (path := tmp_path / name).write_bytes(content)
+        (path := folder / name).write_bytes(content)
         command = [quorum_binary(), "predict", path, "--model", TINY, "--language", language, "--json"]
-        summary = json.loads(
-            subprocess.check_output([*command, "--out", f"{path}.srt"], env=os.environ | model.environment))
-        file = talks.finished(content, name, language=language)
+        summary = json.loads(subprocess.check_output([*command, "--out", f"{path}.srt"], env=environment))
+        results.append(Commanded(path, language, expected, summary, Path(f"{path}.srt").read_text()))
+    return results
+
+
+def test_a_job_has_every_warning_that_the_command_gives_for_its_file(project, commanded):
+    for case in commanded:
+        project.add(case.path.read_bytes(), case.path.name, language=case.language)
+    files = project.captions()
+    for case, file in zip(commanded, files, strict=True):
+        name, summary, expected = case.path.name, case.summary, case.expected_warning
         assert file["job"]["state"] == "done", file
         # A page gets the same problem, with a remedy that names no option.
         problems = [warning["message"].partition(";")[0] for warning in summary["warnings"]]
         assert [warning.partition(";")[0] for warning in file["warnings"]] == problems, name
         assert any(expected in warning for warning in file["warnings"]) if expected else not file["warnings"], file
         assert file["places"] == [{key: place[key] for key in ("kind", "start", "end")} for place in summary["places"]]
-        assert talks.text(file["id"]) == Path(f"{path}.srt").read_text()
-    files = talks.captions()
+        assert project.text(file["id"]) == case.captions, name
     assert {place["kind"] for place in files[-1]["places"]} == {"missing_words"} and not files[0]["places"]
 
     shown = {}
     for language in ("en", "de", "ar"):
-        listed = talks.service.call("GET", f"{talks.root}/captions", headers={"Quorum-Language": language})["captions"]
+        listed = project.call("GET", "captions", headers={"Quorum-Language": language})["captions"]
         shown[language] = [warning for file in listed for warning in file["warnings"]]
     for translations in zip(*shown.values(), strict=True):
         assert len(set(translations)) == 3 and "--" not in "".join(translations), translations
-    assert str(tmp_path) not in json.dumps(files)
+    assert str(project.service.folder) not in json.dumps(files)
 
 
 @pytest.mark.slow
-def test_the_track_with_speech_is_taken_unless_the_uploader_chooses_one(tmp_path, talks):
-    screen = screen_recording(tmp_path)
-    found = talks.finished(screen, "screen.mkv")
+def test_the_track_with_speech_is_taken_unless_the_uploader_chooses_one(project, screen):
+    found = project.finished(screen, "screen.mkv")
     desktop, microphone = found["tracks"]
     assert (found["track"], desktop["index"], desktop["speech_seconds"]) == (1, 0, 0) and found["cues"]
     assert (microphone["title"], microphone["language"]) == (f"{MARKER} microphone", "eng")
     assert microphone["speech_seconds"] > 5
 
-    chosen = talks.finished(screen, "screen.mkv", track=0)
+    chosen = project.finished(screen, "screen.mkv", track=0)
     assert (chosen["track"], chosen["cues"], chosen["tracks"]) == (0, 0, found["tracks"])
-    absent = talks.finished(screen, "screen.mkv", track=2)["job"]
+    absent = project.finished(screen, "screen.mkv", track=2)["job"]
     assert absent["state"] == "failed" and "stream" in absent["failure"]
-    assert talks.finished(speech())["tracks"] == []
+    assert project.finished(speech())["tracks"] == []
     for query in ({"track": -1}, {"keep_recording": "yes"}, {"all_chunks": 1}):
         with refusal(422, *query):
-            talks.add(screen, **query)
+            project.add(screen, **query)
 
 
 @pytest.mark.slow
-def test_a_file_without_speech_is_transcribed_only_on_request(tmp_path, talks):
+def test_a_file_without_speech_is_transcribed_only_on_request(tmp_path, project):
     tone = made(tmp_path, "tone.wav", "-af", "aeval=0.3*sin(2*PI*440*t)")
-    assert talks.finished(tone)["cues"] == 0
-    forced = talks.finished(tone, all_chunks="true")
-    assert forced["all_chunks"] and MARKER in talks.text(forced["id"])
+    assert project.finished(tone)["cues"] == 0
+    forced = project.finished(tone, all_chunks="true")
+    assert forced["all_chunks"] and MARKER in project.text(forced["id"])
 
 
 # The length of lines
 
 
 @pytest.mark.slow
-def test_lines_are_divided_at_download_as_the_command_divides_them(tmp_path, model, talks):
-    (path := tmp_path / "talk.wav").write_bytes(speech(sentences=8))
-    job = talks.finished(path.read_bytes())["id"]
-    default = talks.text(job)
+def test_lines_are_divided_at_download_as_the_command_divides_them(tmp_path, model, project):
+    (path := tmp_path / "talk.wav").write_bytes(speech(sentences=4))
+    job = project.finished(path.read_bytes())["id"]
+    default = project.text(job)
     for extension, length, lines in [("srt", 12, 1), ("vtt", 80, 3)]:
         out = tmp_path / f"talk.{extension}"
         limits = ["--max-line-length", str(length), "--max-lines", str(lines)]
@@ -169,35 +207,35 @@ def test_lines_are_divided_at_download_as_the_command_divides_them(tmp_path, mod
             [quorum_binary(), "predict", path, "--model", TINY, "--out", out, *limits], check=True,
             env=os.environ | model.environment)
         query = f"max_line_length={length}&max_lines={lines}"
-        assert talks.text(job, f"format={extension}&{query}") == out.read_text()
-        assert talks.text(job, f"format={extension}") != out.read_text()
-        assert all(len(cue.lines) <= lines and max(map(len, cue.lines)) <= length for cue in talks.cues(job, query))
-        archive = zipfile.ZipFile(io.BytesIO(talks.download(f"caption-archive?format={extension}&{query}")[1]))
+        assert project.text(job, f"format={extension}&{query}") == out.read_text()
+        assert project.text(job, f"format={extension}") != out.read_text()
+        assert all(len(cue.lines) <= lines and max(map(len, cue.lines)) <= length for cue in project.cues(job, query))
+        archive = zipfile.ZipFile(io.BytesIO(project.download(f"caption-archive?format={extension}&{query}")[1]))
         assert [archive.read(name) for name in archive.namelist()] == [out.read_bytes()]
-    assert talks.text(job, "format=txt&max_line_length=12").split() == talks.text(job, "format=txt").split()
-    assert talks.text(job, "max_lines=2") == default == talks.text(job)
+    assert project.text(job, "format=txt&max_line_length=12").split() == project.text(job, "format=txt").split()
+    assert project.text(job, "max_lines=2") == default == project.text(job)
     for field, value in [("max_line_length", 9), ("max_lines", 5)]:
         with refusal(422, field):
-            talks.call("GET", f"captions/{job}/file", **{field: value})
+            project.call("GET", f"captions/{job}/file", **{field: value})
 
 
 @pytest.mark.slow
-def test_captions_of_earlier_releases_are_divided_from_their_cues(talks):
-    job = talks.finished(speech())["id"]
+def test_captions_of_earlier_releases_are_divided_from_their_cues(project):
+    job = project.finished(speech())["id"]
     cues = [
         {"start": 1.5, "end": 6.25, "text": "Nobody is available to take\nyour call at the moment."},
         {"start": 6.25, "end": 7, "text": "Goodbye."}, {"start": 9, "end": 12, "text": "今日は晴れです\n明日は雨です"}]
-    talks.service.sql(
+    project.service.sql(
         f"""UPDATE caption_file SET cues = '{json.dumps(cues)}', transcript = NULL, places = NULL, warnings = NULL,
-                                    tracks = NULL, track = NULL""")
-    [file] = talks.captions()
+                                    tracks = NULL, track = NULL WHERE job = {job}""")
+    [file] = project.captions()
     assert (file["warnings"], file["places"], file["tracks"], file["track"]) == ([], [], [], None)
-    assert [cue.text for cue in talks.cues(job)] == [cue["text"] for cue in cues]
+    assert [cue.text for cue in project.cues(job)] == [cue["text"] for cue in cues]
 
-    assert [(cue.start, cue.end, cue.text) for cue in talks.cues(job, "max_line_length=60")] == [
+    assert [(cue.start, cue.end, cue.text) for cue in project.cues(job, "max_line_length=60")] == [
         ("00:00:01.500", "00:00:06.250", "Nobody is available to take your call at the moment."),
         ("00:00:06.250", "00:00:07.000", "Goodbye."), ("00:00:09.000", "00:00:12.000", "今日は晴れです明日は雨です")]
-    *parts, _, _ = talks.cues(job, "max_line_length=20&max_lines=1")
+    *parts, _, _ = project.cues(job, "max_line_length=20&max_lines=1")
     assert " ".join(cue.text for cue in parts).split() == cues[0]["text"].split()
     assert max(len(cue.text) for cue in parts) <= 20
     assert (parts[0].start, parts[-1].end) == ("00:00:01.500", "00:00:06.250")
@@ -222,7 +260,7 @@ def assert_unloaded(talks: Captions, model: CaptionModel) -> None:
 def test_waiting_files_load_their_model_once_while_projects_take_turns(model, talks):
     others = Captions(talks.service, "Others")
     first = hold(talks, model)
-    own = [talks.add(speech(2), language="de"), talks.add(b"No sound."), talks.add(speech(3, sentences=4))]
+    own = [talks.add(speech(2), language="de"), talks.add(b"No sound."), talks.add(speech(3, sentences=3))]
     foreign = [others.add(speech(seed)) for seed in (4, 5)]
     model.release()
     assert (talks.states(), others.states()) == (["done", "done", "failed", "done"], ["done", "done"])
@@ -281,8 +319,8 @@ def test_a_mishap_ends_only_its_own_file_and_keeps_nothing(model, talks, mishap)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("stop", ["kill", "restart"])
-def test_files_continue_after_their_server_stops(tmp_path, model, talks, stop):
-    talks.add(screen_recording(tmp_path), "screen.mkv", language=HELD)
+def test_files_continue_after_their_server_stops(model, talks, screen, stop):
+    talks.add(screen, "screen.mkv", language=HELD)
     wait_for(lambda: model.is_held, "the model to get the file")
     talks.add(speech())
     if stop == "kill":
@@ -328,12 +366,12 @@ def test_a_recording_stays_only_if_chosen_and_is_stored_like_an_upload(service, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("way", ["delete", "expire", "erase speaker", "erase uploader", "purge"])
-def test_a_kept_recording_and_all_findings_go_with_their_captions(tmp_path, service, way):
+def test_a_kept_recording_and_all_findings_go_with_their_captions(service, screen, way):
     talks = Captions(service)
     service.project("Other", {"ada": "manager"})
     talks.call("POST", "members", {"name": "ada", "role": "manager"})
     query = {"filename": "screen.mkv", "language": "de", "group": "Bo", "keep_recording": "true"}
-    job = service.call("POST", f"{talks.root}/captions", screen_recording(tmp_path), by="ada", **query)["id"]
+    job = service.call("POST", f"{talks.root}/captions", screen, by="ada", **query)["id"]
     assert talks.captions()[0]["keeps_recording"]
     assert {"caption_file.transcript", "caption_file.tracks"} <= service.columns_with(MARKER)
     assert talks.stored("blobs/") <= service.files_with(MARKER) and talks.stored("blobs/")
@@ -353,8 +391,9 @@ def test_a_kept_recording_and_all_findings_go_with_their_captions(tmp_path, serv
 @pytest.mark.slow
 def test_retention_deletes_a_kept_recording_and_leaves_its_captions(service, talks):
     old, recent, elsewhere = speech(1), speech(2), speech(3)
-    job = talks.finished(old, keep_recording="true")["id"]
+    job = talks.add(old, keep_recording="true")
     Captions(service, "Without a rule").finished(elsewhere, keep_recording="true")
+    assert talks.states() == ["done"]
     service.sql(f"UPDATE job SET finished_at = finished_at - {2 * DAY}")
     talks.finished(recent, keep_recording="true")
     service.sql(f"UPDATE job SET finished_at = finished_at - {6 * DAY}")

@@ -18,11 +18,17 @@ from support.server import wait_for
 from support.training import TINY
 
 DIGITS = [f"digits/{number}" for number in range(1, 21)]
+ONE_WORD_A_TASK = {"min": 0.5, "max": 2, "pause": 0.3}
 
 
 def talk(seed: int = 1) -> bytes:
     """The stand-in hears a word for each number, and misses the sentence."""
     return recording([*DIGITS[:14], "agent-pass", *DIGITS[14:]], seed)
+
+
+def short_talk(seed: int) -> bytes:
+    """Long enough for two tasks."""
+    return recording(DIGITS[:5], seed)
 
 
 def in_order_of_time(tasks: list[dict]) -> list[dict]:
@@ -75,30 +81,30 @@ def test_captions_become_drafts_and_missed_speech_comes_first(service):
 @pytest.mark.slow
 def test_a_deleted_recording_is_asked_for_and_obeys_the_rules_for_uploads(service):
     studio = Studio(service, "Rules")
-    job, path = studio.caption(talk(3)), "captions/{}/tasks".format
+    job, path = studio.caption(short_talk(3)), "captions/{}/tasks".format
     for body in (None, b""):
         with refusal(409, "recording_needed"):
             studio.call("POST", path(job), body)
     with refusal(422, "not the file that was captioned"):
-        studio.call("POST", path(job), talk(4) + b"wrongmarker")
+        studio.call("POST", path(job), short_talk(4) + b"wrongmarker")
     assert not service.files_with("wrongmarker")
     studio.call("PUT", "storage/rules", {"needs_consent": True})
     with refusal(422, "consent"):
-        studio.call("POST", path(job), talk(3))
-    studio.call("PUT", "storage/quota", {"bytes": len(talk(3)) - 1})
+        studio.call("POST", path(job), short_talk(3))
+    studio.call("PUT", "storage/quota", {"bytes": len(short_talk(3)) - 1})
     with refusal(413):
-        studio.call("POST", path(job), talk(3), consent="signed")
+        studio.call("POST", path(job), short_talk(3), consent="signed")
     assert not studio.call("GET", "sources")["sources"]
 
-    studio.call("PUT", "storage/quota", {"bytes": len(talk(3))})
-    kept = studio.caption(talk(3), keep_recording="true", consent="signed")
+    studio.call("PUT", "storage/quota", {"bytes": len(short_talk(3))})
+    kept = studio.caption(short_talk(3), keep_recording="true", consent="signed")
     assert studio.correct(kept)["source"] == studio.correct(job)["source"]
     with refusal(422, "not the file that was captioned"):
-        studio.call("POST", path(job), talk(4))
+        studio.call("POST", path(job), short_talk(4))
 
     other = Studio(service, "Sounds", kind="classification", labels=["speech", "music"])
     with refusal(409, "asks for a transcript"):
-        other.correct(other.caption(talk(3), keep_recording="true"))
+        other.correct(other.caption(short_talk(3), keep_recording="true"))
 
 
 @pytest.mark.slow
@@ -158,8 +164,8 @@ def test_new_cuts_get_their_part_of_the_captions(service):
 @pytest.mark.slow
 def test_a_teams_label_arrives_with_its_quorum_and_counts_as_seen(service):
     studio = Studio(service, "Team", members={"ann": "annotator", "bo": "annotator"}, policy="2/3")
-    source = service.upload(studio.root, talk(8), "first name.wav")["id"]
-    job = studio.caption(talk(8))
+    source = service.upload(studio.root, short_talk(8), "first name.wav")["id"]
+    job = studio.caption(short_talk(8))
     assert studio.correct(job)["source"] == source
     task = studio.answer(lambda _: "Agreed.", by="ann")
     assert "Agreed." not in studio.words(job)
@@ -179,7 +185,7 @@ def test_naming_captions_leases_only_their_tasks_whatever_was_held(service):
         return [each["task"]["id"] for each in [served, *served["upcoming"]]] if served else []
 
     studio = Studio(service, "Chosen", members={"ann": "annotator"})
-    first, second = (studio.caption(talk(seed), keep_recording="true") for seed in (14, 15))
+    first, second = (studio.caption(short_talk(seed), keep_recording="true") for seed in (14, 15))
     studio.correct(first)
     held = take()
     studio.correct(second)
@@ -192,14 +198,14 @@ def test_naming_captions_leases_only_their_tasks_whatever_was_held(service):
     with refusal(403, "role"):
         take("ann", f"captions={second}")
     with refusal(404, "no job"):
-        take(query=f"captions={Studio(service, 'Foreign').caption(talk(14))}")
+        take(query=f"captions={Studio(service, 'Foreign').caption(short_talk(14))}")
 
 
 @pytest.mark.slow
 def test_captions_say_when_they_lack_their_recordings_corrections(service):
     studio = Studio(service, "Again")
-    first, again, other = (studio.caption(talk(seed)) for seed in (16, 16, 17))
-    studio.correct(first, talk(16))
+    first, again, other = (studio.caption(short_talk(seed)) for seed in (16, 16, 17))
+    studio.correct(first, short_talk(16))
     assert not studio.file(again)["lacks_corrections"]
     studio.answer(lambda _: "Mended.")
     assert [studio.file(job)["lacks_corrections"] for job in (first, again, other)] == [False, True, False]
@@ -213,7 +219,7 @@ def test_the_archive_leaves_out_a_file_until_it_has_words(service):
         return sorted(Path(name).name for name in archive.namelist())
 
     studio = Studio(service, "Wordless")
-    studio.caption(talk(18))
+    studio.caption(short_talk(18))
     unheard = studio.caption(recording(["agent-pass"], 18), "unheard.wav", keep_recording="true")
     assert archived() == ["talk.vtt"]
     studio.correct(unheard)
@@ -227,9 +233,9 @@ def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
         return studio.call("GET", "model/runs")["runs"]
 
     studio = Studio(service, "Connected")
-    job = studio.caption(talk(9))
+    job = studio.caption(short_talk(9))
     studio.call("PUT", "model", {"api": "transcriptions", "name": "openai/whisper-base", "automatic": True})
-    count = studio.correct(job, talk(9))["tasks"]["all"]
+    count = studio.correct(job, short_talk(9))["tasks"]["all"]
     assert not runs()
     studio.call("POST", "model/runs", {})
     wait_for(lambda: runs()[0]["state"] == "done", "the run")
@@ -238,9 +244,9 @@ def test_a_connected_model_leaves_the_drafts_alone_unless_it_is_asked(service):
 
 @pytest.mark.slow
 def test_the_sample_is_served_without_drafts_and_says_so(service):
-    studio = Studio(service, "Sample")
+    studio = Studio(service, "Sample", chunking=ONE_WORD_A_TASK)
     studio.call("PUT", "sample", {"share": 0.5, "unit": "task"})
-    talks = recording(DIGITS * 5, 10)
+    talks = recording([*DIGITS, *DIGITS[:5]], 10)
     studio.correct(studio.caption(talks), talks)
     tasks = studio.answer_all(lambda _: "Typed.")
     drawn = {int(task) for (task,) in service.sql("SELECT id FROM task WHERE sample = 1")}
@@ -280,10 +286,10 @@ def test_captions_of_earlier_releases_are_corrected_from_their_cues(service):
     assert studio.words(job) == ["Uno", *words] and studio.cues(job)[-2:] == cues[-2:]
     assert drafted_words([first, *studio.answer_all()]) == words
 
-    unknown = studio.caption(talk(13))
+    unknown = studio.caption(short_talk(13))
     service.sql(f"UPDATE caption_file SET content_sha256 = NULL WHERE job = {unknown}")
     with refusal(409, "caption the file again"):
-        studio.correct(unknown, talk(13))
+        studio.correct(unknown, short_talk(13))
 
 
 @pytest.mark.slow
