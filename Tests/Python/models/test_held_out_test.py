@@ -115,7 +115,7 @@ def test_runaway_is_named_and_its_quote_goes_with_an_erasure(tmp_path):
 
 
 @pytest.mark.slow
-def test_result_of_an_earlier_release_is_read_and_gets_its_leaning(tmp_path):
+def test_training_of_an_earlier_release_gets_its_leaning_and_a_readme_that_is_not_stored(tmp_path):
     stored = {
         "outcome": "unclear", "only_these_recordings": True, "clips": 8, "leaked_clips": 0, "words": 400,
         "errors_before": 48, "errors_after": 288, "fixed_words": 20, "spoiled_words": 60, "terms": [], "improved": [],
@@ -125,6 +125,12 @@ def test_result_of_an_earlier_release_is_read_and_gets_its_leaning(tmp_path):
         voice.service.sql(f"UPDATE training SET result = '{json.dumps(stored)}'")
         assert voice.training(job)["result"] == stored | {
             "leaning": "worse", "base_had_glossary": False, "runaways": [], "runaways_before": 0, "runaways_after": 0}
+
+        archive = zipfile.ZipFile(io.BytesIO(voice.download(f"trainings/{job}/model")[1]))
+        [readme] = [archive.read(name).decode() for name in archive.namelist() if Path(name).name == "README.md"]
+        assert re.findall("^## (.*)", readme, re.MULTILINE) == ["transformers", "faster-whisper", "whisper.cpp"]
+        assert TINY in readme and "--language auto" in readme
+        assert not [name for name in voice.stored("models/") if "README" in name]
 
 
 def held_in_the_test(voice: Voice, whisper: ScriptedWhisper) -> tuple[int, dict]:
@@ -162,14 +168,3 @@ def test_erasure_during_the_test_ends_it_and_leaves_nothing(tmp_path):
         assert "erased" in voice.ended(job, "failed")["job"]["failure"]
         assert_nothing_is_left(voice)
         wait_for(lambda: has_ended(model), "the model to end")
-
-
-@pytest.mark.slow
-def test_download_has_a_readme_that_is_not_stored(tmp_path):
-    with scripted(tmp_path) as (voice, _):
-        job = voice.ended(voice.start(base_model=TINY))["id"]
-        archive = zipfile.ZipFile(io.BytesIO(voice.download(f"trainings/{job}/model")[1]))
-        [readme] = [archive.read(name).decode() for name in archive.namelist() if Path(name).name == "README.md"]
-        assert re.findall("^## (.*)", readme, re.MULTILINE) == ["transformers", "faster-whisper", "whisper.cpp"]
-        assert TINY in readme and "--language auto" in readme
-        assert not [name for name in voice.stored("models/") if "README" in name]
