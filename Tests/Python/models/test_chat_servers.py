@@ -43,14 +43,19 @@ def ollama(context: int, keeps: int, fingerprint: str | None = "fp_ollama"):
     return respond
 
 
+@pytest.fixture(scope="module")
+def instructions(tmp_path_factory) -> int:
+    """The tokens that a prompt has besides its text."""
+    _, _, requests = predicted(lambda _: chat_answer(**SAD), tmp_path_factory.mktemp("instructions"), ["rain"])
+    return prompt_tokens(requests[0]) - 1
+
+
 @pytest.mark.slow_variants
 @pytest.mark.parametrize(("context", "keeps", "fingerprint"), [
     (4096, 4096, "fp_ollama"), (4096, 2050, "fp_ollama"), (3333, 3333, "fp_ollama"),
     (4096, 4096, None), (3333, 1669, None),
 ], ids=["whole context", "half of it", "odd context", "behind a gateway", "odd half behind a gateway"])
-def test_only_an_answer_to_a_prompt_that_was_cut_off_fails(tmp_path, context, keeps, fingerprint):
-    instructions = prompt_tokens(predicted(ollama(context, keeps), tmp_path, ["rain"])[2][0]) - 1
-    (tmp_path / "predictions.jsonl").unlink()
+def test_only_an_answer_to_a_prompt_that_was_cut_off_fails(tmp_path, instructions, context, keeps, fingerprint):
     # One whole prompt is exactly as long as what is left of a cut one.
     whole = [words(count - instructions) for count in (100, min(keeps, context - 2), context - 1)]
     cut = [words(count - instructions) for count in (context + 1, 3 * context)]

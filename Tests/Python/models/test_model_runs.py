@@ -6,7 +6,7 @@ import json
 import signal
 import sqlite3
 import time
-from contextlib import closing
+from contextlib import closing, nullcontext
 from datetime import datetime
 
 import pytest
@@ -16,6 +16,7 @@ import soundfile
 from support.cuts import bursts, current_tasks, move_end
 from support.lifecycle import refusal
 from support.models import ModelServer, ProjectModel, transcribe_tones
+from support.postgres import postgres_database
 from support.server import PASSWORD, PATIENCE_SECONDS, Client, Server, set_up_token, wait_for
 from support.site import Site, running_site
 
@@ -30,6 +31,14 @@ names = (f"Tones {number}" for number in itertools.count())
 def site(tmp_path_factory):
     with running_site(tmp_path_factory.mktemp("site") / "data", ["--private-models"]) as running:
         yield running
+
+
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def site_on_each_database(request, tmp_path_factory):
+    with postgres_database() if request.param == "postgres" else nullcontext() as url:
+        options = ["--private-models", *(["--database", url] if url else [])]
+        with running_site(tmp_path_factory.mktemp("site") / "data", options) as running:
+            yield running
 
 
 @pytest.fixture
@@ -53,32 +62,32 @@ def counts(run: dict) -> tuple:
     return run["state"], run["predicted"], run["failed"], run["usage"]["requests"]
 
 
-def test_an_upload_gets_drafts_from_windows_of_its_recording(tmp_path, database, server):
-    with running_site(tmp_path / "data", ["--private-models", *database]) as site:
-        model = ProjectModel(site.lead, site.create_project("Tones", policy="1/1", chunking=ONE_TONE_A_CHUNK))
-        model.connect(server.url, prompt="Tones.", limits={"window": 6})
-        site.lead.call(
-            "POST", f"/api/v1/projects/{model.project['id']}/sources?filename=a.wav&language=de-CH",
-            bursts(6, rate=44_100), "audio/wav")
-        run = model.wait()
+def test_an_upload_gets_drafts_from_windows_of_its_recording(site_on_each_database, server):
+    site = site_on_each_database
+    model = ProjectModel(site.lead, site.create_project(next(names), policy="1/1", chunking=ONE_TONE_A_CHUNK))
+    model.connect(server.url, prompt="Tones.", limits={"window": 6})
+    site.lead.call(
+        "POST", f"/api/v1/projects/{model.project['id']}/sources?filename=a.wav&language=de-CH",
+        bursts(6, rate=44_100), "audio/wav")
+    run = model.wait()
 
-        assert counts(run) == ("done", 6, 0, 2) and run["automatic"] and run["tasks"] == 6
-        assert run["usage"]["audio_seconds"] == pytest.approx(10.8)
-        assert drafts(model) == TONES
-        assert model.desk()[5]["suggestion_words"] == [{"start": 0, "end": 7, "confidence": 0.45}]
-        request = server.requests[0]
-        assert request.path == "/v1/audio/transcriptions"
-        form = request.form
-        assert soundfile.info(io.BytesIO(form.pop("file")[0])).samplerate == 16_000
-        assert form == {
-            "model": ["tiny"], "response_format": ["verbose_json"], "timestamp_granularities[]": ["word", "segment"],
-            "language": ["de"], "prompt": ["Tones."]}
+    assert counts(run) == ("done", 6, 0, 2) and run["automatic"] and run["tasks"] == 6
+    assert run["usage"]["audio_seconds"] == pytest.approx(10.8)
+    assert drafts(model) == TONES
+    assert model.desk()[5]["suggestion_words"] == [{"start": 0, "end": 7, "confidence": 0.45}]
+    request = server.requests[0]
+    assert request.path == "/v1/audio/transcriptions"
+    form = request.form
+    assert soundfile.info(io.BytesIO(form.pop("file")[0])).samplerate == 16_000
+    assert form == {
+        "model": ["tiny"], "response_format": ["verbose_json"], "timestamp_granularities[]": ["word", "segment"],
+        "language": ["de"], "prompt": ["Tones."]}
 
-        # Erasure follows the new tables.
-        source = site.lead.call("GET", f"/api/v1/projects/{model.project['id']}/sources")["sources"][0]
-        erasure = {"source": source["id"], "confirm": True}
-        site.lead.call("POST", f"/api/v1/projects/{model.project['id']}/erasures", erasure)
-        assert counts(model.run()) == ("done", 0, 0, 0)
+    # Erasure follows the new tables.
+    source = site.lead.call("GET", f"/api/v1/projects/{model.project['id']}/sources")["sources"][0]
+    erasure = {"source": source["id"], "confirm": True}
+    site.lead.call("POST", f"/api/v1/projects/{model.project['id']}/erasures", erasure)
+    assert counts(model.run()) == ("done", 0, 0, 0)
 
 
 @pytest.mark.slow
@@ -200,16 +209,18 @@ def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("version", "predicted"), [("1", 4), ("2", 2)])
-def test_an_automatic_run_takes_up_what_failed_ones_left_of_its_model(tmp_path, database, server, version, predicted):
-    with running_site(tmp_path / "data", ["--private-models", *database]) as site:
-        model = ProjectModel(site.lead, site.create_project("Tones", policy="1/1", chunking=ONE_TONE_A_CHUNK))
-        model.connect(server.url, version="1")
-        server.faults = [(402, {})]
-        site.upload(model.project, "first.wav", bursts(2, rate=44_100))
-        assert counts(model.wait()) == ("failed", 0, 0, 0)
-        model.connect(server.url, version=version)
-        site.upload(model.project, "second.wav", bursts(2, rate=48_000))
-        assert counts(model.wait())[:3] == ("done", predicted, 0)
+def test_an_automatic_run_takes_up_what_failed_ones_left_of_its_model(
+    site_on_each_database, server, version, predicted,
+):
+    site = site_on_each_database
+    model = ProjectModel(site.lead, site.create_project(next(names), policy="1/1", chunking=ONE_TONE_A_CHUNK))
+    model.connect(server.url, version="1")
+    server.faults = [(402, {})]
+    site.upload(model.project, "first.wav", bursts(2, rate=44_100))
+    assert counts(model.wait()) == ("failed", 0, 0, 0)
+    model.connect(server.url, version=version)
+    site.upload(model.project, "second.wav", bursts(2, rate=48_000))
+    assert counts(model.wait())[:3] == ("done", predicted, 0)
 
 
 def test_a_server_that_goes_away_is_waited_for(site):
@@ -346,19 +357,20 @@ def test_corrected_settings_reach_a_waiting_run(site, server):
 
 
 @pytest.mark.slow
-def test_new_settings_wait_for_a_slow_response_that_is_paid_for(tmp_path, database):
+def test_new_settings_wait_for_a_slow_response_that_is_paid_for(site_on_each_database):
     def respond(request):
         if request is server.requests[0]:
             time.sleep(13)  # Longer than a cancelled request is given.
         return transcribe_tones(request)
 
-    with running_site(tmp_path / "data", ["--private-models", *database]) as site, ModelServer(respond) as server:
-        model = project_of_tones(site, 3)
+    with ModelServer(respond) as server:
+        model = project_of_tones(site_on_each_database, 3)
         limits = ONE_CHUNK_A_REQUEST | {"concurrency": 2, "requests_per_minute": 60}
         model.connect(server.url, prices=PRICED["prices"], limits=limits)
         model.start()
         server.wait(1)
         model.connect(server.url, **PRICED)
+        server.wait(3)
         assert counts(model.wait()) == ("done", 3, 0, 3)
 
 
@@ -397,6 +409,7 @@ def test_a_killed_run_resumes_without_paying_twice(tmp_path, database, server, k
         server.wait(2)
         quorum.process.send_signal(signal.SIGKILL)
     with quorum:
+        server.wait(expected[3])
         assert counts(model.wait()) == expected
     assert len(server.requests) == expected[3]
     assert server.requests[-1].headers.get("Authorization") == (key and f"Bearer {key}")

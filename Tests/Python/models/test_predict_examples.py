@@ -42,18 +42,20 @@ def sent(predict: Predict) -> list:
 
 
 @pytest.mark.slow_variants
-@pytest.mark.parametrize("columns", [
-    ("prompt", "response"), ("question", "answer"), ("query", "response"), ("premise", "hypothesis"),
-    ("instruction", "input", "output"), ("system", "Prompt", "Completion"), ("question", "context", "answer"),
-    ("sentence1", "sentence2"), ("article", "summary"), ("en", "de"), ("prompt", "chosen", "rejected"),
-], ids="-".join)
 @pytest.mark.parametrize("count", [1, 6])
-def test_all_parts_of_an_example_are_sent_and_named(predict, columns, count):
-    rows = examples(*columns, count=count)
-    done = predict.run(table(predict, [row | {"origin": "web"} for row in rows]), VERDICTS)
+def test_all_parts_of_an_example_are_sent_and_named(predict, count):
+    layouts = [
+        ("prompt", "response"), ("question", "answer"), ("query", "response"), ("premise", "hypothesis"),
+        ("instruction", "input", "output"), ("system", "Prompt", "Completion"), ("question", "context", "answer"),
+        ("sentence1", "sentence2"), ("article", "summary"), ("en", "de"), ("prompt", "chosen", "rejected")]
+    tables = {f"{'-'.join(columns)}.jsonl": examples(*columns, count=count) for columns in layouts}
+    paths = [table(predict, [row | {"origin": "web"} for row in rows], name) for name, rows in tables.items()]
+    done = predict.run(*paths, VERDICTS)
+    rows = [row for own in tables.values() for row in own]
 
     assert done.returncode == 0 and sent(predict) == rows
-    assert f"the model gets {', '.join(map(repr, columns))}, but not 'origin'" in done.stderr
+    for name, columns in zip(tables, layouts, strict=True):
+        assert f"{name}: the model gets {', '.join(map(repr, columns))}, but not 'origin'" in done.stderr
     assert [json.loads(row["example"]) for row in predict.rows] == rows
 
 

@@ -9,9 +9,9 @@ from support.lifecycle import refusal
 pytestmark = pytest.mark.both_databases
 
 
-@pytest.fixture(params=["sqlite", "postgres"])
-def service(tmp_path, request):
-    with deployment(tmp_path, request.param, QUORUM_WORKERS="0") as service:
+@pytest.fixture(scope="module", params=["sqlite", "postgres"])
+def service(tmp_path_factory, request):
+    with deployment(tmp_path_factory.mktemp("snapshots"), request.param, QUORUM_WORKERS="0") as service:
         yield service
 
 
@@ -50,7 +50,7 @@ def test_training_has_new_labels_and_the_splits_of_the_next_version(service):
 
 @pytest.mark.slow
 def test_training_holds_out_the_test_rows_of_filtered_versions_and_despite_later_ties(service):
-    project = Dictation(service)
+    project = Dictation(service, "Filtered")
     tasks = add_clips(project, 10)
     project.freeze()
     for_testing = {"train": 0.01, "validation": 0, "test": 0.99}
@@ -68,7 +68,7 @@ def test_training_holds_out_the_test_rows_of_filtered_versions_and_despite_later
 
 @pytest.mark.slow
 def test_snapshot_starts_no_retention_and_passes_on_no_splits(service):
-    project, twin = Dictation(service), Dictation(service, "Twin")
+    project, twin = Dictation(service, "Retained"), Dictation(service, "Twin")
     for each in (project, twin):
         add_clips(each, 5)
     project.call("PUT", "storage/rules", {"retention": {"media_days": 0, "media_after": "frozen"}})
@@ -88,7 +88,7 @@ def test_snapshot_starts_no_retention_and_passes_on_no_splits(service):
 
 @pytest.mark.slow
 def test_one_speaker_is_divided_although_the_project_has_a_version(service):
-    project = Dictation(service, clips_per_speaker=10)
+    project = Dictation(service, "One speaker", clips_per_speaker=10)
     add_clips(project, 10)
     assert set(project.splits(project.freeze()["name"]).values()) == {"train"}
     assert list(project.splits(train(project)["snapshot"]).values()).count("test") == 2
