@@ -1,5 +1,6 @@
 """The classifier that learns while people label."""
 
+import random
 import re
 import sqlite3
 import subprocess
@@ -18,6 +19,12 @@ def learning(site, count: int = 800, features: str = "words", **settings) -> Des
     desk = Desk(site, tickets(count), model=None, **settings)
     desk.call("PUT", "classifier", {"features": features})
     return desk
+
+
+def label_enough_to_train(desk: Desk) -> None:
+    """Labels the sample, and a hundred other tasks of all topics."""
+    drawn = desk.complete_sample()
+    desk.label(random.Random(1).sample([task for task in desk.tickets if task not in drawn], 100))
 
 
 def rows_of(desk: Desk, query: str) -> list[tuple]:
@@ -42,8 +49,7 @@ def test_a_training_records_how_many_of_its_texts_it_has_read(sqlite_team):
             CREATE TRIGGER progress_of_{desk.id} AFTER UPDATE OF progress ON classifier WHEN NEW.project = {desk.id}
             BEGIN INSERT INTO progress_{desk.id} VALUES (NEW.progress); END;
         """)
-    desk.complete_sample()
-    desk.serve(100)
+    label_enough_to_train(desk)
     assert desk.trained()["progress"] is None
     shares = [share for (share,) in rows_of(desk, f"SELECT share FROM progress_{desk.id} WHERE ?")]
     assert shares == sorted(set(shares)) and (shares[0], shares[-1]) == (0, 1) and len(shares) > 2
@@ -86,8 +92,7 @@ def test_it_learns_from_random_tasks_then_offers_the_easy_ones(team):
 @pytest.mark.slow
 def test_the_smallest_margin_is_served_first_and_new_tasks_get_predictions(sqlite_team):
     desk = learning(sqlite_team, 500)
-    desk.complete_sample()
-    desk.serve(100)
+    label_enough_to_train(desk)
     desk.trained()
     desk.load(tickets(100, seed=2), model=None)
     desk.trained()

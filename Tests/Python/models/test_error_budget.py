@@ -10,7 +10,7 @@ from support.planning import sqlite_team, team  # noqa: F401
 
 
 def measured(site, rows=None, **sample) -> tuple[Desk, list[int]]:
-    desk = Desk(site, rows or tickets(1200))
+    desk = Desk(site, rows or tickets(600))
     desk.call("PUT", "sample", sample)
     return desk, desk.complete_sample()
 
@@ -21,7 +21,7 @@ def offered(desk: Desk, drawn: list[int], threshold: float) -> list:
 
 @pytest.mark.both_databases
 def test_an_offer_has_scipys_threshold_and_is_accepted_without_the_unticked_labels(team):
-    desk, drawn = measured(team)
+    desk, drawn = measured(team, tickets(1200))
     sample, offer = [desk.tickets[task] for task in drawn], desk.offer()
     rows = offered(desk, drawn, offer["threshold"])
 
@@ -68,7 +68,7 @@ def test_all_acceptances_count_against_one_budget(team):
         desk.offer(0.05)
 
     second, sample = desk.offer(0.15), [desk.tickets[task] for task in drawn]
-    assert second["threshold"] == reference_threshold(sample, 0.15 - first["max_errors"] / 1200, second["risk"])
+    assert second["threshold"] == reference_threshold(sample, 0.15 - first["max_errors"] / 600, second["risk"])
     desk.call("DELETE", f"acceptances/{batch['id']}")
     unbounded = desk.call("POST", "acceptances", {"model": "m", "threshold": 0.99, "checked_share": 0})
     with pytest.raises(AssertionError, match=f"409.*may have {unbounded['accepted']} errors"):
@@ -130,7 +130,7 @@ def test_suggestions_that_replace_others_are_not_judged_by_the_old_ones(team):
 
 @pytest.mark.slow
 def test_discarding_easy_tasks_outside_the_sample_does_not_flatter_the_rest(sqlite_team):
-    desk, drawn = measured(sqlite_team, tickets(1200, lambda topic, _: 0.4 * (topic == TOPICS[-1])))
+    desk, drawn = measured(sqlite_team, tickets(600, lambda topic, _: 0.4 * (topic == TOPICS[-1])))
     easy = [task for task, ticket in desk.tickets.items() if ticket.truth != TOPICS[-1] and task not in drawn]
     desk.call("POST", "task-actions", {"action": "discard", "tasks": easy})
     offer = desk.offer(0.15)

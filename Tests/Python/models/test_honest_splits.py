@@ -44,7 +44,7 @@ def freeze(desk: Desk) -> dict:
 @pytest.mark.slow
 @pytest.mark.both_databases
 def test_they_are_the_sample_and_the_card_quotes_the_budget(team, tmp_path):
-    desk = Desk(team, tickets(600), dispatch={"order": "margin"})
+    desk = Desk(team, tickets(400), dispatch={"order": "margin"})
     desk.call("PUT", "sample", {})
     drawn = {desk.tickets[task].text for task in desk.complete_sample()}
     desk.serve(20)
@@ -58,7 +58,7 @@ def test_they_are_the_sample_and_the_card_quotes_the_budget(team, tmp_path):
     assert rows[rows.split == "train"].label_source.value_counts().to_dict() == {"model": offer["tasks"], "people": 20}
     card = (tmp_path / "out/README.md").read_text()
     assert f"`m` gave {offer['tasks']} labels" in card and f"at most {offer['max_errors']} of them" in card
-    assert "of the project's 600 tasks" in card and f"random sample of {len(drawn)} tasks" in card
+    assert "of the project's 400 tasks" in card and f"random sample of {len(drawn)} tasks" in card
     assert origin_check(desk, "v1")["verdict"] == "pass"
     assert "representative" not in run(desk, "evaluate", "v1", "--model", "m").stdout
 

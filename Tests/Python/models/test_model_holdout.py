@@ -88,7 +88,12 @@ def test_the_first_model_turns_the_holdout_on(tmp_path, database):
 @pytest.mark.slow
 def test_the_first_models_holdout_waits_for_a_team_and_a_hundred_tasks(tmp_path, database):
     def reasons(root: str) -> set[str | None]:
-        served = [service.answer(root, "lead", "cat") for _ in range(70)]
+        served = []
+        while len(served) < 70:
+            first = service.call("POST", f"{root}/assignments", take=10)
+            for each in [first, *first["upcoming"]]:
+                service.call("POST", f"/assignments/{each['assignment']['id']}/annotation", {"answer": "cat"})
+                served.append(each)
         assert all(("suggestion" in each["task"]) != ("no_suggestion" in each["task"]) for each in served)
         return {each["task"].get("no_suggestion") for each in served}
 

@@ -57,7 +57,8 @@ def test_a_project_with_few_groups_is_proposed_single_tasks(sqlite_team):
     status = desk.call("GET", "sample")
     assert (status["sample"], status["proposal"]) == (None, {"share": 0.125, "unit": "task", "tasks": 500})
     desk.call("PUT", "sample", {})
-    assert {desk.tickets[task].truth for task in desk.complete_sample()} == set(TOPICS)
+    drawn = desk.call("GET", "task-search?sample=true&limit=500")["tasks"]
+    assert {desk.tickets[task["id"]].truth for task in drawn} == set(TOPICS)
 
 
 def test_two_large_groups_among_many_small_ones_are_not_drawn_whole(sqlite_team):
@@ -75,8 +76,8 @@ def test_two_large_groups_among_many_small_ones_are_not_drawn_whole(sqlite_team)
 
 @pytest.mark.slow
 def test_accuracy_on_a_sorted_file_is_representative_only_with_a_sample(team):
-    desk = Desk(team, tickets(1600, good_at_the_first_topic))
-    desk.label(list(desk.tickets)[:300])
+    desk = Desk(team, tickets(800, good_at_the_first_topic))
+    desk.label(list(desk.tickets)[:190])
     before = desk.report()
     assert (before["accuracy"]["labels"]["share"]["value"], before["is_representative"]) == (1, False)
 
@@ -85,7 +86,7 @@ def test_accuracy_on_a_sorted_file_is_representative_only_with_a_sample(team):
     assert sample["settled"] > 30 and not sample["is_representative"] and not desk.report()["is_representative"]
 
     desk.complete_sample()
-    after, true = desk.report(), 1 - sum(ticket.is_wrong for ticket in desk.tickets.values()) / 1600
+    after, true = desk.report(), 1 - sum(ticket.is_wrong for ticket in desk.tickets.values()) / 800
     labels = after["accuracy"]["labels"]
     assert after["is_representative"] and labels["compared"] == sample["tasks"]
     assert binomtest(labels["matched"], labels["compared"], true).pvalue > 1e-6

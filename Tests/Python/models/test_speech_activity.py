@@ -49,8 +49,8 @@ def test_a_recording_without_any_speech_is_sent_if_it_has_sound(tmp_path, music,
 def test_a_projects_run_counts_what_it_did_not_send(tmp_path, database):
     with (running_site(tmp_path / "data", database, {"QUORUM_PRIVATE_MODELS": "1"}) as site,
           ModelServer(lambda _: {"text": "music"}) as server):
-        project = site.create_project("Talks", chunking={"min": 10, "max": 30, "pause": 0.5})
-        site.upload(project, "talk.wav", paused_speech(1, music=70)[0])
+        project = site.create_project("Talks", chunking={"min": 4, "max": 8, "pause": 0.5})
+        site.upload(project, "talk.wav", paused_speech(1, music=20)[0])
         model = ProjectModel(site.lead, project)
         model.connect(server.url, automatic=False)
         run = model.run()

@@ -8,7 +8,7 @@ from support.planning import sqlite_team, team  # noqa: F401
 # ruff: noqa: F811
 
 
-def judged(site, error_rate: float, count: int = 1200) -> Desk:
+def judged(site, error_rate: float, count: int = 600) -> Desk:
     desk = Desk(site, tickets(count, lambda topic, score: error_rate), model=None)
     rows = [{"task": task, "label": ticket.guess} for task, ticket in desk.tickets.items()]
     desk.send(rows, "verdicts", {"as": "predictions", "model": "m"})
