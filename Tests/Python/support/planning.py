@@ -2,7 +2,6 @@
 
 import contextlib
 import json
-import os
 import sqlite3
 import subprocess
 import urllib.parse
@@ -11,6 +10,7 @@ from dataclasses import dataclass
 
 import pytest
 
+from support.postgres import postgres_database
 from support.server import PASSWORD, Client, Server, set_up_token
 from support.site import Site
 
@@ -99,18 +99,11 @@ def running_team(data, postgres: str | None, *options: str):
 @pytest.fixture(scope="module", params=["sqlite", "postgres"])
 def team(request, tmp_path_factory):
     data = tmp_path_factory.mktemp("team") / "data"
-    if request.param == "sqlite":
-        with running_team(data, None) as running:
-            yield running
-        return
-    server = os.environ.get("QUORUM_TEST_POSTGRES")
-    if not server:
-        pytest.skip("scripts/test.sh starts PostgreSQL and names it in QUORUM_TEST_POSTGRES")
-    name = "quorum_" + uuid.uuid4().hex
-    psql(server, f"CREATE DATABASE {name}")
-    with running_team(data, server.replace("///postgres?", f"///{name}?")) as running:
+    with (
+        postgres_database() if request.param == "postgres" else contextlib.nullcontext() as url,
+        running_team(data, url) as running,
+    ):
         yield running
-    psql(server, f"DROP DATABASE {name} WITH (FORCE)")
 
 
 @pytest.fixture(scope="module")
