@@ -143,12 +143,11 @@ def files_below(folder: Path, pattern: str = "*") -> list[Path]:
 
 
 def wait_for(condition, what: str, seconds: float = PATIENCE_SECONDS):
-    deadline = time.monotonic() + seconds
-    pause = 0.02
-    while time.monotonic() < deadline:
+    """Asks less often the longer it has waited, because each question takes the processor from the work."""
+    start = time.monotonic()
+    while (waited := time.monotonic() - start) < seconds:
         result = condition()
         if result:
             return result
-        time.sleep(pause)
-        pause = min(1.5 * pause, 0.1)
+        time.sleep(min(0.04 + waited / 5, 1))
     raise AssertionError(f"waited {seconds} s for {what}")
