@@ -30,6 +30,13 @@ def test_questions_settle_although_no_two_answers_match(site_on_each_database):
     assert {name: question["votes"] for name, question in task["questions"].items()} == {"is_safe": 2, "kind": 3}
 
 
+@pytest.mark.parametrize("policy, agree", [("2/3", 3), ("3/3", 2)], ids=["higher", "lower"])
+def test_a_questions_own_quorum_replaces_that_of_the_project(site, policy, agree):
+    team = FormTeam(site, [choice("safe", agree=agree)], policy=policy)
+    assert team.vote(*[{"safe": "yes"}] * (agree - 1))["state"] == "open"
+    assert label(team.vote({"safe": "yes"})) == {"safe": "yes"}
+
+
 def test_the_expert_decides_only_what_is_contested(site):
     team = FormTeam(site, [choice("safe"), {"name": "stars", "kind": "rating", "when": {"safe": ["yes"]}}, NOTE])
     task = team.vote(*(answer | {"note": "hm"} for answer in [

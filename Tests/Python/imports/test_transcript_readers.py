@@ -81,7 +81,6 @@ def test_texts_arrive_as_they_were_said(project, name, content, texts):
     assert [segment[2] for segment in segments(project, name, content)] == texts
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "content", "speakers"), [
     ("a.json", talk.amazon(), ["spk_0", "spk_1"]),
     ("a.json", talk.deepgram(), ["Speaker 0", "Speaker 1"]),

@@ -33,7 +33,6 @@ def version_names(project: Project) -> list[str]:
     return [version["name"] for version in project.call("GET", "versions")["versions"]]
 
 
-@pytest.mark.slow
 def test_other_split_options_are_warned_of_before_freezing_and_can_be_restored(site, new_page):
     project = Project(site.lead, site.data).add_items(rows(60))
     project.call("POST", "versions", {"ratios": {"train": 1 / 3, "validation": 1 / 3, "test": 1 / 3}})

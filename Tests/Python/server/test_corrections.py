@@ -154,6 +154,16 @@ def test_two_experts_stay_blind_until_they_agree_and_one_can_correct(team):
     assert project.label(task) == ("a", "adjudicated")
 
 
+def test_discarding_a_contested_task_takes_both_experts(team):
+    project = team.project(adjudication={"experts": 2})
+    project.import_answers({"one": "ab"})
+    path = f"/api/v1/tasks/{project.tasks()[0]['id']}/adjudication"
+    team.rae.call("POST", path, {"action": "discard"})
+    assert project.tasks()[0]["state"] == "contested"
+    team.sam.call("POST", path, {"action": "discard"})
+    assert project.tasks()[0]["state"] == "discarded"
+
+
 def test_a_frozen_version_keeps_its_label_and_the_next_names_the_correction(team, tmp_path):
     project = team.project()
     by_expert(project)

@@ -2,23 +2,18 @@
 
 import contextlib
 import sqlite3
+import subprocess
 
 import pytest
 
 from support.desk import Team
-from support.postgres import postgres_database
-from support.server import PASSWORD, Client, Server, set_up_token
-from support.site import Site
+from support.program import quorum_binary
+from support.server import PASSWORD
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgres"])
-def site(request, tmp_path_factory):
-    data = tmp_path_factory.mktemp("desk") / "data"
-    with contextlib.ExitStack() as stack:
-        options = ["--database", stack.enter_context(postgres_database())] if request.param == "postgres" else []
-        visitor = stack.enter_context(Server(data, options))
-        account = {"token": set_up_token(data), "name": "lead", "password": PASSWORD}
-        yield Site(visitor, Client(visitor.base, visitor.call("POST", "/api/v1/setup", account)["token"]), data)
+@pytest.fixture(scope="module")
+def site(site_on_each_database):
+    return site_on_each_database
 
 
 def refused(status: int):
@@ -276,6 +271,21 @@ def test_erasing_a_source_erases_uncounted_answers_and_remarks(site):
     team.send_back(task["annotations"][0], "It barks.")
     team.call("lead", "POST", f"{team.path}/erasures", {"source": task["chunk"]["source"], "confirm": True})
     assert (team.tasks(), team.work("ada")["returned"]) == ([], 0)
+
+
+def test_erasing_a_reviewer_erases_their_remarks_on_other_peoples_answers(site):
+    team = Team(site, ["ada"], tasks=1)
+    team.call("lead", "POST", "/users", {"name": "rita", "password": PASSWORD, "role": "member"})
+    team.call("lead", "POST", f"{team.path}/members", {"name": "rita", "role": "reviewer"})
+    team.answer("ada", "cat")
+    team.call("lead", "POST", f"{team.path}/versions", {"ratios": {"train": 1, "validation": 0, "test": 0}})
+    [answer] = team.tasks()[0]["annotations"]
+    path = f"/api/v1{team.path}/annotations/{answer['id']}/return"
+    site.visitor.log_in("rita").call("POST", path, {"remark": "My own dog barks so."})
+    assert "My own dog" in str(team.desk("ada"))
+    erasing = [quorum_binary(), "erase", "--data", site.data, *site.options, "--user", "rita", "--yes"]
+    subprocess.run(erasing, check=True, capture_output=True)
+    assert "My own dog" not in str(team.desk("ada"))
 
 
 def test_done_means_done(site):

@@ -7,9 +7,9 @@ from support.gate import Project, sentence
 RATIOS = {"train": 0.5, "validation": 0, "test": 0.5}
 
 
-def labeled_project(site) -> tuple[Project, list[int]]:
-    """Eight settled tasks, each in a group of its own."""
-    project = Project(site.lead, site.data).add_items([{"text": sentence(row), "label": "yes"} for row in range(8)])
+def labeled_project(site, count: int = 8) -> tuple[Project, list[int]]:
+    """Settled tasks, each in a group of its own."""
+    project = Project(site.lead, site.data).add_items([{"text": sentence(row), "label": "yes"} for row in range(count)])
     return project, [task["id"] for task in project.call("GET", "task-search")["tasks"]]
 
 
@@ -33,6 +33,15 @@ def test_tied_tasks_move_to_train_and_stay_together_with_any_seed(site_on_each_d
     project.call("DELETE", f"split-ties/{tie['id']}")
     assert freeze_and_list_moves(project, 0, "v2") == {}
     assert set() < tied & freeze_and_list_moves(project, 4, "v2").keys() < tied
+
+
+def test_a_tie_moves_no_task_out_of_train_whatever_the_order_of_its_tasks(site):
+    project, tasks = labeled_project(site, 16)
+    project.call("POST", "versions", {"ratios": {"train": 0, "validation": 0, "test": 1}})
+    trained = freeze_and_list_moves(project, 0, "v1").keys()
+    tested = sorted(set(tasks) - trained)
+    project.call("POST", "split-ties", {"sets": list(zip(trained, tested, strict=True))})
+    assert freeze_and_list_moves(project, 0, "v2") == dict.fromkeys(tested, "train")
 
 
 def test_a_tie_needs_sets_of_the_projects_own_tasks(site):
