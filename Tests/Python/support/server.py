@@ -149,5 +149,5 @@ def wait_for(condition, what: str, seconds: float = PATIENCE_SECONDS):
         result = condition()
         if result:
             return result
-        time.sleep(min(0.04 + waited / 5, 1))
+        time.sleep(min(0.05 + waited / 50, 1))
     raise AssertionError(f"waited {seconds} s for {what}")
