@@ -120,7 +120,6 @@ def test_sphere_is_decoded_as_libsndfile_does(tmp_path, subtype, endian):
     assert_true_to(soundfile.read(io.BytesIO(content), dtype="int16")[0], records)
 
 
-@pytest.mark.slow
 def test_shortened_mu_law_is_refused_with_the_way_out(tmp_path):
     content = sphere(prompt("vm-goodbye"), "ULAW")
     header = content[:1024].replace(b"-s4 ulaw", b"-s27 ulaw,embedded-shorten-v2.00")[:1024]

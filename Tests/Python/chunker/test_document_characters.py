@@ -38,7 +38,6 @@ def test_the_symbols_of_word_are_characters(tmp_path):
     assert (found.texts, found.warnings) == (list(cases.values()), "")
 
 
-@pytest.mark.slow
 def test_unknown_characters_are_marked_and_counted(tmp_path):
     equation = '<w:r><w:object><w:OLEObject ProgID="Equation.3"/></w:object></w:r>'
     body = run("a") + symbol("Webdings", "F021") + symbol("Own", "F041") + equation + run("\ue000")
@@ -49,7 +48,7 @@ def test_unknown_characters_are_marked_and_counted(tmp_path):
     assert "private-use" in kept and kept.endswith("(characters: 1)")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "html, texts",
     [
@@ -70,7 +69,7 @@ def test_a_page_whose_tree_outgrows_it_is_refused(tmp_path):
     assert "too much memory" in refusal(tmp_path, "a.html", page)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "sentence, options",
     [

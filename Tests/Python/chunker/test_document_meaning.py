@@ -22,7 +22,6 @@ def test_a_web_page_keeps_scripts_formulas_and_attributions(tmp_path):
     assert "formula is nested" in refusal(tmp_path, "a.html", "<math>" + "<msqrt>" * 200 + "x")
 
 
-@pytest.mark.slow
 def test_a_word_document_keeps_scripts_and_equations(tmp_path):
     def run(text, properties=""):
         return f"<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>"
@@ -42,7 +41,7 @@ def test_a_word_document_keeps_scripts_and_equations(tmp_path):
     assert found.texts == ["2^(n+1)!", "(a+b)/2", "10⁻⁴", "[0,1)"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("opening, is_prose", [
     ("\nNote: it rains\n\nSo we stay\n", True),
     ("Warning: the mill is closed.", True),
@@ -53,13 +52,12 @@ def test_only_settings_are_front_matter(tmp_path, opening, is_prose):
     assert (opening.strip().split("\n")[0] in "".join(texts)) == is_prose
 
 
-@pytest.mark.slow
 def test_hyphens_that_are_removed_on_a_guess_are_counted(tmp_path):
     lines = ["The miller asked all the men to re-", "sign the paper, and the other mil-", "ler did."]
     assert "“re-sign” (words: 1)" in str(cut(tmp_path, "a.pdf", pdf([printed(lines)])).warnings)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name, mark", [
     ("a.html", "[16][17]"), ("a.txt", "[citation needed]"), ("a.txt", "¹⁶"), ("a.md", "[^1]"), ("a.md", "[[1]](#Note)"),
 ])

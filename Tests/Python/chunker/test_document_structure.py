@@ -26,7 +26,7 @@ def test_html(tmp_path, html, expected):
     assert text_of(tmp_path, "a.html", f"<html><body>{html}</body></html>") == expected
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("body, expected", [
     (f'<w:tbl><w:tr><w:tc><w:tcPr><w:gridSpan w:val="2"/></w:tcPr><w:p>{run("a")}</w:p></w:tc>'
      f'<w:tc><w:p>{run("b")}</w:p></w:tc></w:tr></w:tbl>', "a\t\tb"),

@@ -56,7 +56,7 @@ def test_verse_and_lists_are_cut_at_line_ends(tmp_path):
     assert len(texts) > 2 and all(text.startswith("- item") for text in texts)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "lines",
     [
@@ -88,7 +88,6 @@ def test_markdown_loses_its_front_matter_and_keeps_its_rows(tmp_path):
     assert len(found.texts) > 5 and all(any(row in text for text in found.texts) for row in rows)
 
 
-@pytest.mark.slow
 def test_a_horizontal_rule_is_not_front_matter(tmp_path):
     text = "---\nIt began at dawn.\n\n---\n\nIt ended.\n"
     assert "".join(record["text"] for record in cut(tmp_path, "a.md", text).records) == text
@@ -122,13 +121,12 @@ def test_html(tmp_path):
     assert found.warnings == "left out navigation (words: 4)"
 
 
-@pytest.mark.slow
 def test_only_the_main_content_of_a_page_is_taken(tmp_path):
     found = cut(tmp_path, "a.html", "<div>Accept our cookies</div><main><p>Text.<footer>By Ann</footer></main>")
     assert found.texts == ["Text.", "By Ann"] and "(words: 3)" in found.warnings
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "declaration, encoding, text",
     [

@@ -22,7 +22,6 @@ def test_chapters_come_in_the_order_of_the_spine(tmp_path):
     assert (found.texts, found.warnings, found.report["format"]) == (["One & all.", "Two.", "Ann", "Три."], "", "epub")
 
 
-@pytest.mark.slow
 def test_chapters_are_read_as_xhtml(tmp_path):
     body = (
         '<p><img alt="T"/>he <span hidden=""/>mil&shy;ler <span epub:type="pagebreak">17</span>paid 5'

@@ -37,7 +37,7 @@ def test_chunk_names_the_file(tmp_path, name, content, what, remedy):
     assert what in message and remedy in message
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "name, content, options, expected",
     [
@@ -76,7 +76,7 @@ def test_commands_that_read_tables_name_the_file(tmp_path, command):
         assert done.returncode == 2 and what in done.stderr, done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name, content, what", [("a.srt", POINTER, "Git LFS pointer"), ("a.zip", PAGE, "a web page")])
 def test_an_import_names_a_placeholder(tmp_path, name, content, what):
     (tmp_path / name).write_text(content)

@@ -20,7 +20,6 @@ def test_a_glyph_without_a_character_is_marked(tmp_path, code):
     assert found.texts == ["The o�ce is fine."] and found.warnings.endswith("(characters: 1)")
 
 
-@pytest.mark.slow
 def test_the_ligatures_of_tex_are_recovered(tmp_path):
     glyphs = "0 " + " ".join(f"/g{code}" for code in range(128))
     page = "BT /F 10 Tf 60 700 Td [(Our) -600 (o\\016ce) -600 (is) -600 (\\014ne.)] TJ ET"
@@ -28,26 +27,23 @@ def test_the_ligatures_of_tex_are_recovered(tmp_path):
     assert found.texts == ["Our office is fine."] and "check the text" in found.warnings
 
 
-@pytest.mark.slow
 def test_arabic_is_read_from_the_right(tmp_path):
     content = pdf([printed([".cba (PDF 2) 15 dcba"])], texts="ﻛﺘﺐ،")
     assert cut(tmp_path, "a.pdf", content).texts == ["كتب، 15 (PDF 2) كتب."]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("ligatures", [["لا", "لم", "الله"], ["\ufefb", "\ufc42", "\ufdf2"]], ids=["letters", "forms"])
 def test_arabic_ligatures_keep_their_order(tmp_path, ligatures):
     assert cut(tmp_path, "a.pdf", pdf([printed(["c b a"])], texts=ligatures)).texts == ["لا لم الله"]
 
 
-@pytest.mark.slow
 def test_persian_keeps_its_non_joiner(tmp_path):
     joiner = "/Span << /ActualText <FEFF200C> >> BDC [( ) 600] TJ EMC"
     content = pdf([f"BT /F 10 Tf 60 700 Td (adc) Tj {joiner} (ba) Tj ET"], texts="میرو")
     assert cut(tmp_path, "a.pdf", content).texts == ["می\u200cروم"]
 
 
-@pytest.mark.slow
 def test_hindi_is_spelled_as_the_file_says(tmp_path):
     word = "/Span << /ActualText <FEFF0926093F> >> BDC (a) Tj (b) Tj EMC (c ) Tj "
     found = cut(tmp_path, "a.pdf", pdf([f"BT /F 10 Tf 60 700 Td {word * 2} ET"], texts="िदन"))
@@ -55,7 +51,6 @@ def test_hindi_is_spelled_as_the_file_says(tmp_path):
     assert "vowel signs out of order" in cut(tmp_path, "a.pdf", pdf([printed(["abc"])], texts="िदन")).warnings
 
 
-@pytest.mark.slow
 def test_columns_are_read_downwards_and_from_the_right(tmp_path):
     page = printed(list("abcdabcdabcd"), left=500) + printed(list("ae"), left=482)
     assert cut(tmp_path, "a.pdf", pdf([page], texts="春夏秋冬︒")).texts == ["春夏秋冬" * 3 + "春。"]
@@ -75,7 +70,7 @@ def test_right_to_left_text_that_a_browser_prints(tmp_path, chromium):
     assert words(cut(tmp_path, "a.pdf", content).texts) == words(texts)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "page",
     [
@@ -90,7 +85,7 @@ def test_line_numbers_are_left_out(tmp_path, page):
     assert words(found.texts) == PROSE.split() and "line numbers" in found.warnings
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "item",
     [
@@ -106,7 +101,7 @@ def test_other_numbers_stay(tmp_path, item):
     assert (words(found.texts), found.warnings) == (words(lines), "")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "mark, pages",
     [

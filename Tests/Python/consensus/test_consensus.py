@@ -151,7 +151,6 @@ def by_appearance(votes):
     return votes.assign(**{column: votes[column].map(names[column]) for column in COLUMNS[1:]})
 
 
-@pytest.mark.slow
 def test_mace_equals_crowd_kit(few_votes, tmp_path):
     votes = few_votes
     if len(votes) > 1000:
@@ -164,7 +163,7 @@ def test_mace_equals_crowd_kit(few_votes, tmp_path):
     assert numpy.allclose(found, theirs.skills[found.index], atol=1e-7)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("shape", ["two labels", "three labels", "one worker"])
 def test_glad_equals_crowd_kit(tmp_path, shape):
     votes, _ = simulate(**{**SHAPES[shape], "tasks": 10})

@@ -143,7 +143,6 @@ def test_gold_of_numbers_is_compared_as_numbers(tmp_path, floats):
         assert worker["gold"]["accuracy"] == pytest.approx(right[worker["worker"]])
 
 
-@pytest.mark.slow
 def test_json_on_the_output_is_all_there_is(tmp_path):
     write(simulate(34, tasks=5)[0], tmp_path / "votes.csv")
     done = run(tmp_path / "votes.csv", "--out", tmp_path / "out.csv", "--json", "-")
@@ -189,7 +188,7 @@ BAD = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("case", BAD, ids=lambda name: name.replace(" ", "-"))
 def test_bad_input_is_explained_and_leaves_nothing(tmp_path, case):
     text, options, said = BAD[case]

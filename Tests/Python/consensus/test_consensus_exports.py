@@ -161,7 +161,7 @@ def test_ratings_saved_in_other_ways_give_the_same_labels(tmp_path, expected_rat
     assert labels(tmp_path / "again.csv")[0] == expected_ratings
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("numbers", "tasks"), [
     (["1.0", "2.0", "10.0"], ["1", "2", "10"]), (["1.0E+00", "2.0E+00", "1.0E+01"], ["1", "2", "10"]),
     (["１", "2", "10"], ["1", "2", "10"]), (["001", "002", "010"], ["001", "002", "010"]),
@@ -186,7 +186,6 @@ def test_a_question_among_several_is_named(tmp_path):
     assert "1,news,2,2" in run(tmp_path / "two.json", "--out", "-", "--label", "topic").stdout
 
 
-@pytest.mark.slow
 def test_rows_without_an_answer_are_no_votes(tmp_path):
     (tmp_path / "votes.csv").write_text("task,worker,label\nt,a,x\nt,b,\nt,c,x\n")
     found, said = labels(tmp_path / "votes.csv")

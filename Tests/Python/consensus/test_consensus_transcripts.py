@@ -21,7 +21,6 @@ def edits(a, b):
     return row[-1] / max(len(a), len(b))
 
 
-@pytest.mark.slow
 def test_agreement_of_transcripts_is_krippendorffs_alpha_by_word_errors(tmp_path):
     source = numpy.random.default_rng(3)
     said = [[f"w{word}" for word in source.integers(0, 40, source.integers(1, 9))] for _ in range(40)]

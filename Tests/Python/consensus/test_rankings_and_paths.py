@@ -64,14 +64,12 @@ def test_a_row_for_each_option(vote):
     assert vote(ranks(*votes, names=("Wein", "Platz")), "--option", "Wein", "--rank", "Platz")[0] == labels
 
 
-@pytest.mark.slow
 def test_a_rank_beside_labels_is_no_ranking(vote):
     rows = [("task", "worker", "label", "rank"), ("t", "w0", "good", 3), ("t", "w1", "good", 3)]
     assert vote(rows)[0] == {"t": ("good", 2)}
     assert vote(rows[:2])[0] == {"t": ("good", 1)}
 
 
-@pytest.mark.slow
 def test_arrows_separate_levels_too(vote):
     rows = cells(t=["A > B > C", "A > B", "A/B/D"], slash=["A > I/O", "A > I/P"])
     assert vote(rows, "--match", "path")[0] == {"t": ("A/B", 3), "slash": ("A", 2)}
@@ -85,7 +83,7 @@ def test_the_deepest_nodes_with_a_majority_win(vote):
     assert vote(cells(t=['["A/B", "C/D"]', '["A/E"]', "C/D"]), "--match", "path")[0] == {"t": ('["A","C/D"]', 2)}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("rows", "options", "words"),
     [
@@ -105,7 +103,7 @@ def test_refusals(vote, rows, options, words):
 RANKER = {"from_name": "order", "type": "ranker", "value": {"ranker": {"order": ["b", "a"]}}}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("record", [
     {"data": {"text": "Hi"}, "annotations": [{"completed_by": 1, "result": [RANKER]}]},
     *({"fields": {"text": "Hi"}, "responses": {"order": [{"user_id": "ann", "value": value}]}}

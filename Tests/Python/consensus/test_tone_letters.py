@@ -27,7 +27,7 @@ def test_two_votes_beat_one(tmp_path, one, two):
     assert (result["label"], result["support"]) == (two, 2)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("one", "other"), [("isnʼt", "isn't"), ("´so´ ˝to˝ `say`", "so to say")])
 def test_apostrophes_and_accents_that_are_typed_as_quotes_still_match(tmp_path, one, other):
     assert voted(tmp_path, one, other, "quite another thing")["support"] == 2

@@ -55,7 +55,7 @@ def pyannote_errors(reference: str, hypothesis: str, collar: float) -> dict:
     return {"der": abs(metric)} | {ours: metric[theirs] for ours, theirs in parts.items()}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("collar", [0, 0.25])
 def test_the_errors_are_those_of_pyannote(vote, collar):
     gold, *inputs = map(meetings, range(1, 5))
@@ -98,7 +98,7 @@ def test_what_is_missing_or_unsettled_is_told(vote):
     assert (result, report["contested_recordings"], report["open_recordings"]) == ("", ["call"], ["extra"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("others", "options", "words"),
     [

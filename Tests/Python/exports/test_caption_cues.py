@@ -49,7 +49,7 @@ def test_the_server_takes_limits_and_keeps_the_whole_form(talk, tmp_path):
     assert TEXT in talk.job(format="srt")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("format", "field", "value", "message"), [
     ("srt", "max_lines", 0, "max.lines"), ("srt", "max_cue_seconds", 0.1, "1.* to 60"),
     ("ctm", "max_lines", 1, "style captions"), ("ctm", "align", "other/whisper", "model"),

@@ -53,7 +53,7 @@ def test_an_export_has_safe_names_and_no_gate(site, tmp_path):
             assert archive.read(member) == download(site.lead, f"{path}/captions/{quote(name)}")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("format", ["srt", "vtt"])
 def test_captions_are_whole_although_their_speakers_are_in_several_splits(site, tmp_path, format):
     rows = [

@@ -42,7 +42,6 @@ def test_chats_and_forms_are_compared_as_the_gate_reads_them(site):
     assert [project.freeze().export()["failure"] for project in (chat, grown)] == [None, None]
 
 
-@pytest.mark.slow
 def test_a_copy_without_a_split_follows_the_imported_one(site):
     rows = pairs(COPIES["edited"])
     for number, row in enumerate(rows[:15]):
@@ -53,7 +52,6 @@ def test_a_copy_without_a_split_follows_the_imported_one(site):
     assert project.export()["failure"] is None
 
 
-@pytest.mark.slow
 def test_copies_that_connect_all_groups_are_reported(site):
     project = Project(site.lead, site.data).add_items(items(leaks=True))
 

@@ -57,7 +57,7 @@ def test_a_damaged_export_is_not_published(exports, tmp_path):
     assert list(tmp_path.iterdir()) == [folder]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("out", ["words.tar.gz", "gs://bucket/words", "s3://bucket/words.zip"])
 def test_an_unsupported_destination_does_not_become_a_folder(texts, tmp_path, out):
     assert "not supported" in refusal(texts, "--out", out, cwd=tmp_path)["message"]

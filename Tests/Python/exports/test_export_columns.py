@@ -116,7 +116,7 @@ def test_filters(reviews, tmp_path, options, kept):
     assert f"{4 - len(kept)} examples were removed by a filter" in (tmp_path / "README.md").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("options", "message"), [
     ("--min-support 3", "lower the minimum support to 2"),
     ("--min-support=-1", "-1 is negative"),

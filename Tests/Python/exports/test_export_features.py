@@ -114,7 +114,7 @@ def test_float16_rounds_like_numpy(features, kind):
         assert_close(features(kind, "float16")[name], features(kind)[name].astype("float16"), 0, name)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rate", OTHER_RATES)
 def test_resampling_adds_no_delay_and_no_aliases(features, rate):
     values = features("wav2vec2")[str(rate)]
@@ -176,7 +176,6 @@ def test_a_damaged_recording_without_a_hash_is_named(project, tmp_path, damage):
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.slow
 def test_dtype_needs_features(project, tmp_path):
     done = project.export("parquet", tmp_path / "out", "--dtype", "float16")
     assert done.returncode == 2

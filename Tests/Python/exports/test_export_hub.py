@@ -78,7 +78,7 @@ def test_a_public_repository_needs_the_flag(hub, texts, exports):
     assert not hub.private and len(hub.commits) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "token", "code"), [
     (REPOSITORY, "", "invalid_settings"),
     (REPOSITORY, "hf_secret\nline", "invalid_settings"),

@@ -71,7 +71,6 @@ def test_datasets_decodes_the_recordings(exports, speech, tmp_path):
     numpy.testing.assert_allclose(samples.data.numpy().mean(axis=0), expected, atol=1e-6)
 
 
-@pytest.mark.slow
 def test_parquet_files_are_laid_out_for_the_hub(exports):
     folder = exports["speech", "parquet"]
     for shard in manifest_of(folder)["shards"]:

@@ -118,7 +118,7 @@ def test_bytes_damaged_on_the_way_are_rejected(storage, exports, tmp_path, size)
     assert not {"manifest.json", "shard"} & stored(storage, f"damaged-{size}").keys()
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("out", "variables", "code"), [
     (f"{BUCKET}/new", {"AWS_SECRET_ACCESS_KEY": "wrong"}, "media_refused"),
     (f"{BUCKET}/new", {"AWS_ACCESS_KEY_ID": ""}, "media_settings"),

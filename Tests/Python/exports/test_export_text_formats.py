@@ -66,7 +66,6 @@ def test_conll_counts_the_rows_in_which_it_leaves_a_span_untagged(conll):
     assert caveat["rows"] == count > 0 and "overlap" in caveat["reason"]
 
 
-@pytest.mark.slow
 def test_the_conll_files_agree(conll):
     for split, rows in load(conll).items():
         blocks = (conll / f"data/{split}.conll").read_text().strip().split("\n\n")

@@ -207,7 +207,6 @@ def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_condi
         assert (judge["rows"], judge["max_bad"], project.kept(keep)["max_bad"]) == (len(rest), bound, bound)
 
 
-@pytest.mark.slow
 def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
     project = Graded(team, 200).judge().draw(0.4)
     bad = project.bad(project.undrawn)
@@ -252,7 +251,6 @@ def test_lost_tasks_of_the_sample_count_as_bad_and_take_no_verdict(team):
     assert judge["max_bad"] == exact_bound(len(bad) + 3, len(passed), len(rest))
 
 
-@pytest.mark.slow
 def test_only_unanswered_ordinary_tasks_take_a_verdict(team):
     project = Graded(team, 12, policy="2/3")
     begun, gold, discarded, private, unjudged, *others = project.chats
@@ -329,7 +327,6 @@ def test_changed_instructions_promise_no_bound_before_thirty_newer_labels(team_w
     assert judge["max_bad"] >= sum(project.chats[task].truth["verdict"] == "fail" for task in project.undrawn)
 
 
-@pytest.mark.slow
 def test_undone_acceptance_is_not_credited_with_the_verdicts(team):
     project = Project(team)
     project.add("text", 20, prediction="good", model="grader", score=0.9)
@@ -366,7 +363,6 @@ def test_built_in_model_keeps_the_predictions_that_a_version_has(team):
     assert export() == before
 
 
-@pytest.mark.slow
 def test_purging_a_project_removes_the_evidence(team):
     project = Graded(team, 100).judge().draw(0.5)
     project.freeze()
@@ -380,7 +376,6 @@ def test_purging_a_project_removes_the_evidence(team):
         wait_for(lambda: not any(database.read(queries, project.id).values()), "the purge")
 
 
-@pytest.mark.slow
 def test_labels_may_contain_the_signs_of_a_condition(team):
     labels = ["a", "b", "a|b", "x=1", "<5"]
     project = Project(team, labels=labels)
@@ -391,7 +386,7 @@ def test_labels_may_contain_the_signs_of_a_condition(team):
         assert project.call("POST", "version-preview", {"keep": [f"label={condition}"]})["kept"]["examples"] == count
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("path", "body", "message"), [
     ("version-preview", {"keep": ["verdikt=pass"]}, "choose one of verdict, tone, topic"),
     ("version-preview", {"keep": ["why=x"]}, "choose one of verdict, tone, topic"),
@@ -408,7 +403,6 @@ def test_errors_name_what_exists(frozen, path, body, message):
         frozen.project.call("POST", path, body)
 
 
-@pytest.mark.slow
 def test_benchmark_has_no_training_split_and_no_verdict(team):
     project = Graded(team, 60).judge().draw()
     project.label(project.undrawn[:10])

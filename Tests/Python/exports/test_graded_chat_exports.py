@@ -262,7 +262,6 @@ def test_pairs_first_differ_in_a_reply_and_share_as_much_as_they_can(site, tmp_p
     assert "In 1 of the rows, the chats go on" in manifest_of(tmp_path / "pairs")["warnings"][0]
 
 
-@pytest.mark.slow
 def test_pairs_need_one_split_and_two_answers(site, tmp_path):
     rows = replies([("A?", "1", "pass"), ("A?", "2", "fail"), ("B?", "3", "pass"), ("B?", "4", "fail")])
     rows += replies([("B?", "5", None)])
@@ -298,7 +297,6 @@ def test_label_leakage_stops_a_grader_and_is_shown_as_omitted_for_chats(site, tm
     assert "did not run `leakage.index`" in (tmp_path / "chats/README.md").read_text()
 
 
-@pytest.mark.slow
 def test_gate_stops_chats_whose_prompt_is_in_two_splits(site, tmp_path):
     rows = [
         {"messages": agent_run(n, sentence((split, n))), "verdict": "pass", "split": split, "group": f"{split}{n}"}
@@ -329,7 +327,6 @@ def test_pair_is_a_models_if_either_label_is(site, tmp_path):
     assert lineage_of(tmp_path / "pairs")[1]["rejected"]["prediction"]["model"] == "judge"
 
 
-@pytest.mark.slow
 def test_erasing_the_rejected_task_counts_against_the_export(site, tmp_path):
     rows = replies([("A?", "1", "pass"), ("A?", "2", "fail"), ("B?", "3", "pass"), ("B?", "4", "fail")])
     graded = Graded(site, [row | {"group": f"g{row['response']}"} for row in rows], TWO_TEXTS).freeze()

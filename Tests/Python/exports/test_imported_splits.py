@@ -77,7 +77,6 @@ def test_the_gate_finds_a_group_that_they_divide_and_a_tie_repairs_it(site_on_ea
     assert (moved["task"], moved["before"]["split"], moved["after"]["split"]) == (tasks[1], "test", "train")
 
 
-@pytest.mark.slow
 def test_the_gate_finds_a_text_in_two_of_them(site, tmp_path):
     project = labeled(site, [{"text": sentence(row % 4), "split": "train" if row < 4 else "test"} for row in range(6)])
     project.call("POST", "versions", {"keep_splits": True})
@@ -85,7 +84,6 @@ def test_the_gate_finds_a_text_in_two_of_them(site, tmp_path):
     assert gated.returncode == 1 and "leakage.exact_overlap" in gated.stdout + gated.stderr
 
 
-@pytest.mark.slow
 def test_a_group_in_two_normalisation_forms_is_one_group(site_on_each_database, tmp_path):
     site = site_on_each_database
     rows = [{"group": f"{name} {number}"} for number in range(10) for name in ["caf\u00e9", "cafe\u0301"]]

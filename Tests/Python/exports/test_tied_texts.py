@@ -164,7 +164,6 @@ def test_edited_copies_share_a_split_and_later_ones_move_no_task(site, tmp_path)
     assert [after[f"mark-{n}"] for n in range(600)] == [before[f"mark-{n % 300}"] for n in range(600)]
 
 
-@pytest.mark.slow
 def test_a_chat_with_a_short_first_message_stays_with_its_continuation(site, tmp_path):
     def turns(number: int, count: int) -> list[dict]:
         texts = [f"Tell me about {number}", sentence(number), passage(("more", number), 2)]
@@ -196,7 +195,6 @@ def test_groups_that_were_placed_apart_stay_and_freezing_says_so(site, tmp_path)
     assert not reseeded.get("notes") and project.export(reseeded, tmp_path / "v3").returncode == 0
 
 
-@pytest.mark.slow
 def test_openings_that_connect_all_groups_are_reported(site, tmp_path):
     rows = [{"messages": chat(sentence(n // 2), n), "group": f"g{(n + 1) // 2}"} for n in range(60)]
     project = Labeled(site, FIELDS["chat"]).add(marked(rows))
@@ -207,7 +205,6 @@ def test_openings_that_connect_all_groups_are_reported(site, tmp_path):
         "train", "validation", "test"}
 
 
-@pytest.mark.slow
 def test_replies_that_connect_all_groups_leave_the_prompts_tied(site, tmp_path):
     rows = [
         {"title": passage(n, 2), "prompt": sentence(n // 2), "response": sentence(("reply", (n + 1) // 2))}
@@ -219,7 +216,7 @@ def test_replies_that_connect_all_groups_leave_the_prompts_tied(site, tmp_path):
     assert project.export(version, tmp_path / "out").returncode == 0
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("sharing", [15, 25, 60])
 def test_a_passage_of_many_texts_passes_the_gate_or_is_reported(site, tmp_path, sharing):
     common = [passage("common") if n < sharing else "" for n in range(200)]

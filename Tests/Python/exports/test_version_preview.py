@@ -69,7 +69,6 @@ def test_it_compares_with_the_last_export_and_names_other_shares_as_the_cause(pr
     assert project.call("POST", "version-preview?since=v3", {})["comparison"]["moved"] == 0
 
 
-@pytest.mark.slow
 def test_new_copies_that_connect_splits_are_named(project):
     project.freeze()
     add(project, [f"{text(number)} {text(number + 1)}" for number in range(0, 16, 2)] + [text(40)])

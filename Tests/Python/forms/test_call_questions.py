@@ -55,7 +55,6 @@ def test_a_chat_without_calls_needs_another_question(site):
     assert json.loads(team.vote({"passes": "yes"}, {"passes": "yes"})["consensus"]["label"]) == {"passes": "yes"}
 
 
-@pytest.mark.slow
 def test_calls_apply_only_to_a_chat_without_a_role(site):
     fields = fields_of(messages="chat", replies="text[]")
     for questions, message in [

@@ -166,7 +166,7 @@ def test_pictures_are_embedded_and_compared_by_content(site, leaks, tmp_path):
     assert "neither this form" in frozen.export("sklearn", tmp_path / "no").stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("leaks", [False, True])
 def test_a_recording_leaks_from_any_field(site, leaks, tmp_path):
     seeds = [0, 1, 2, 3, 4, 0 if leaks else 5]
@@ -201,7 +201,6 @@ def test_agreement_and_scores_are_by_question(replies, tmp_path):
     )
 
 
-@pytest.mark.slow
 def test_freezing_ties_rewordings_in_any_field(site):
     posts = [reworded(text) for text in TEST[:5]] + TRAIN[:50] + TEST
     team = FormTeam(site, [choice("safe")], (), [{"name": "rules"}, {"name": "post"}], "1/1")
@@ -226,7 +225,6 @@ def test_the_pages_offer_what_fits(site, replies, new_page):
     expect(page.get_by_text("Question: clarity").first).to_be_attached()
 
 
-@pytest.mark.slow
 def test_support_follows_a_raised_quorum(site, tmp_path):
     team = FormTeam(site, [choice("safe"), choice("kind", agree=2)], policy="1/2")
     answer = {"safe": "yes", "kind": "no"}

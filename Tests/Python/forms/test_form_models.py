@@ -132,7 +132,7 @@ def compared(site, *questions) -> FormTeam:
     return FormTeam(site, questions, rows, fields)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", ["pairwise", "ranking"])
 def test_a_model_is_blind_to_the_names_of_compared_fields(site, kind):
     team = compared(
@@ -224,7 +224,6 @@ def test_a_recogniser_fills_the_transcript(site, tmp_path):
     assert json.loads(team.take("ann")[0]["task"]["suggestion"])["said"].startswith("beep")
 
 
-@pytest.mark.slow
 def test_a_protocol_that_cannot_answer_is_refused(site):
     team = FormTeam(site, [choice("same")], (), [{"name": name, "type": "audio"} for name in ("one", "two")])
     with chat(dict) as server:

@@ -415,7 +415,6 @@ def test_a_vote_against_an_added_question_still_lowers_agreement(pilot):
     assert (label["support"], label["votes"]) == (4, 5)
 
 
-@pytest.mark.slow
 def test_what_has_settled_is_shown_as_settled_under_a_higher_quorum(pilot):
     pilot.change({"policy": "3/5"})
     pilot.change_form(questions=[SAFE, ASKED])
@@ -442,7 +441,6 @@ def test_answers_are_compared_with_a_reviewer_only_on_what_the_reviewer_decided(
     assert compared() == [0, 0, 1, 1]
 
 
-@pytest.mark.slow
 def test_a_restored_original_question_cannot_be_asked_on_its_own(pilot):
     pilot.change_form(questions=[SAFE | {"retired": True}, STARS])
     with refusal(422, "original questions"):

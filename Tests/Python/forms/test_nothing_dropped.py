@@ -92,7 +92,6 @@ def test_a_value_that_cannot_be_read_is_reported_and_is_no_empty_answer(site):
     assert team.votes() == [[]] and "has a value that cannot be read (row 1)" in report["left_out"][-1]
 
 
-@pytest.mark.slow
 def test_what_changes_in_a_configuration_is_named(site):
     team, dropped = from_label_studio(site, """<Text name="t" value="$text"/>
       <Choices name="q" toName="t"><Choice value="c1" html="&lt;b&gt;Polite&lt;/b&gt;"/><Choice value="c2"/></Choices>

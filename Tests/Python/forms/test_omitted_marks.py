@@ -150,7 +150,6 @@ def test_a_reviewers_label_that_omits_a_name_is_found_but_not_reopened(site_on_e
     assert {each["reason"]: each["count"] for each in action["unchanged"]} == {"not_voted": 3, "same_label": 1}
 
 
-@pytest.mark.slow
 def test_reopening_applies_a_raised_quorum_and_its_undo_spares_later_work(site_on_each_database):
     team = Team(site_on_each_database, PEOPLE, 2)
     for _ in range(2):

@@ -121,7 +121,6 @@ def test_relations_are_scored_between_the_models_own_entities(site, tmp_path):
         assert json.loads(done.stdout)["scores"][0]["value"] == expected
 
 
-@pytest.mark.slow
 def test_relations_between_different_entities_are_not_voted_on(tmp_path):
     votes = tmp_path / "votes.jsonl"
     for second, status in [(LINKED, 0), (REORDERED, 2)]:

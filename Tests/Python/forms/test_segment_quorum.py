@@ -39,7 +39,6 @@ def test_speakers_are_matched_and_edges_forgiven(site_on_each_database):
     assert task["questions"]["turns"]["method"] == "segment-quorum"
 
 
-@pytest.mark.slow
 def test_a_result_that_nobody_resembles_goes_to_the_expert(site):
     starts = {"A": 2000, "B": 5000, "C": 8000}
     answers = [said((0, 1000, name), (start, start + 2000, name)) for name, start in starts.items()]
@@ -58,7 +57,6 @@ def test_words_are_voted_however_people_split_them(site):
     assert label(task) == said((0, 3000, "S1", "well then let us all go home now"), (4000, 9000, "S1", "and sleep"))
 
 
-@pytest.mark.slow
 def test_a_split_that_a_quorum_made_stays_and_a_doubtful_word_contests_only_its_segment(site):
     task = recording_team(site, [TURNS, WORDS]).vote(*(
         said((0, cut, "A", "good day"), (cut, 9000, "A", f"my {word}"))
@@ -67,7 +65,7 @@ def test_a_split_that_a_quorum_made_stays_and_a_doubtful_word_contests_only_its_
     assert [each["label"] for each in task["questions"]["words"]["elements"]] == ["good day", None]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("questions", [[TURNS], [TURNS, WORDS]])
 def test_speech_without_a_quorum_for_its_speaker_does_not_become_silence(site, questions):
     answers = [said((0, 3000, "A", "one"), (4000, 5000, name, "two"), (6000, 9000, "B", "three")) for name in "ABC"]
@@ -75,7 +73,7 @@ def test_speech_without_a_quorum_for_its_speaker_does_not_become_silence(site, q
     assert task["questions"]["turns"]["details"]["undecided"] == said((4000, 5000, "?"))["turns"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("similarity", [0, 0.7])
 def test_a_sound_with_three_labels_does_not_become_silence(site, similarity):
     team = recording_team(site, [TURNS | {"labels": ["music", "door", "dog", "car"], "similarity": similarity}])
@@ -87,7 +85,7 @@ def test_a_sound_with_three_labels_does_not_become_silence(site, similarity):
     assert label(team.vote(answers[1])) == answers[1]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_cut_has_its_time_and_its_words_from_the_same_answer(site, order):
     answers = [
@@ -97,7 +95,6 @@ def test_a_cut_has_its_time_and_its_words_from_the_same_answer(site, order):
     assert label(task) == said((1000, 3900, "S1", "one"), (3900, 4750, "S1", "two three"))
 
 
-@pytest.mark.slow
 def test_an_outvoted_segment_gives_no_words_to_one_that_it_grazes(site):
     task = recording_team(site, [TURNS, WORDS]).vote(
         said((0, 1100, "A", "one"), (1000, 9000, "B", "two")), said((0, 1100, "A", "one"), (1000, 9000, "A", "two")),
@@ -105,26 +102,22 @@ def test_an_outvoted_segment_gives_no_words_to_one_that_it_grazes(site):
     assert label(task)["words"] == ["one", "two"]
 
 
-@pytest.mark.slow
 def test_equal_answers_keep_a_segment_inside_another(site):
     answer = said((1000, 5000, "S1", "quite so"), (2000, 2400, "S1", "[laugh]"))
     assert label(recording_team(site, [TURNS, WORDS]).vote(answer, answer)) == answer
 
 
-@pytest.mark.slow
 def test_one_person_keeps_their_names_and_times(site):
     answer = said((3, 2001, "Zoe", "one"), (1500, 1800, "Zoe", "two"), (2001, 4000, "Ann", "three"))
     assert label(recording_team(site, [TURNS, WORDS], policy="1/1").vote(answer)) == answer
 
 
-@pytest.mark.slow
 def test_a_question_can_depend_on_the_label_of_its_segment(site):
     questions = [TURNS | {"labels": ["speech", "noise"]}, WORDS | {"when": {"turns": ["speech"]}}]
     answer = said((0, 2000, "noise", None), (1000, 3000, "speech", "hello"), track="label")
     assert label(recording_team(site, questions).vote(answer, answer)) == answer
 
 
-@pytest.mark.slow
 def test_two_experts_need_similar_segments_and_equal_choices(site):
     team = recording_team(site, [TURNS, choice("clear")], policy="2/2", adjudication={"experts": 2})
     task = team.vote(said((0, 1000, "A")) | {"clear": "yes"}, said((5000, 9000, "A")) | {"clear": "no"})
@@ -140,7 +133,6 @@ def test_two_experts_need_similar_segments_and_equal_choices(site):
     assert states == ["contested"] * 3 + ["settled"]
 
 
-@pytest.mark.slow
 def test_impossible_segments_are_refused(site):
     team = recording_team(site, [TURNS])
     for turns, message in [

@@ -87,7 +87,7 @@ def test_positions_are_no_classes_in_the_report(ranked):
     assert [agreement[name]["verdict"] for name in ("order", "best", "links")] == ["pass"] * 3
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("question", "value", "texts", "leaks"), [
     (ORDER, [0, 1, 2], ROWS[7]["texts"], True), (BEST, 0, ROWS[7]["texts"], False),
     (BEST, 0, ROWS[0]["texts"][::-1], True),

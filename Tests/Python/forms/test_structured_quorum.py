@@ -58,7 +58,7 @@ def test_outcomes(site, question, values, expected):
     assert outcome(site, question, values) == expected
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("question", "value", "message"), [
     (ORDER, [0, 1], "each of the 3 options once"),
     (ORDER, [0, 1, 1], "each of the 3 options once"),
@@ -75,13 +75,11 @@ def test_refusals(site, question, value, message):
         outcome(site, question, [value])
 
 
-@pytest.mark.slow
 def test_a_tree_settles_on_the_common_ancestor_under_a_unanimous_policy(site):
     assert outcome(site, TREE, ["Fluency/Grammar", "Fluency/Spelling"], policy="2/2") == "Fluency"
     assert outcome(site, TREE | {"kind": "multilabel"}, [["Fluency"], ["Style"]], policy="2/2") == "contested"
 
 
-@pytest.mark.slow
 def test_options_are_shuffled_for_each_person_and_the_expert_sees_the_undecided_pairs(site):
     team = FormTeam(site, [ORDER | {"ties": False}], [{"text": "Which?", "replies": list("abcdefghij")}], policy="2/2")
     first, second, again = (team.take(name)[0]["task"]["order"]["order"] for name in ("ann", "bob", "ann"))
@@ -90,7 +88,6 @@ def test_options_are_shuffled_for_each_person_and_the_expert_sees_the_undecided_
     assert task["questions"]["order"]["details"]["undecided"] == [{"options": [0, 1], "votes": [1, 1, 0]}]
 
 
-@pytest.mark.slow
 def test_relations_follow_their_spans_through_the_vote_and_a_merge(site):
     team = FormTeam(site, [NAMES, LINKS | {"labels": ["in"]}])
     other = ADA | {"label": "other"}
@@ -102,7 +99,6 @@ def test_relations_follow_their_spans_through_the_vote_and_a_merge(site):
     assert label(team.tasks()[0]) == {"names": [ADA, OSLO], "links": [link(0, 1, label="in")]}
 
 
-@pytest.mark.slow
 def test_a_group_stays_together_without_an_outvoted_mention(site):
     task = FormTeam(site, [NAMES, LINKS | {"transitive": True}]).vote(
         {"names": [ADA, BO, OSLO], "links": [link(0, 1), link(2, 1)]},
@@ -110,7 +106,6 @@ def test_a_group_stays_together_without_an_outvoted_mention(site):
     assert label(task) == {"names": [ADA, OSLO], "links": [link(0, 1)]}
 
 
-@pytest.mark.slow
 def test_a_node_stands_for_the_labels_below_it(site_on_each_database):
     tags = TREE | {"name": "tags", "kind": "multilabel", "when": {"error": ["Fluency"]}}
     team = FormTeam(site_on_each_database, [TREE, tags], policy="1/1")
@@ -129,7 +124,6 @@ def test_a_node_stands_for_the_labels_below_it(site_on_each_database):
             change(team, "error", "rename", [node], to=target)
 
 
-@pytest.mark.slow
 def test_three_different_spans_are_contested_unless_the_test_is_waived(site_on_each_database):
     team = Team(site_on_each_database, PEOPLE, 1, "2/3", kind="span", labels=["name"])
     for start, name in enumerate(PEOPLE[:3]):
@@ -140,7 +134,6 @@ def test_three_different_spans_are_contested_unless_the_test_is_waived(site_on_e
     assert label(team.tasks()[0]) == []
 
 
-@pytest.mark.slow
 def test_alpha_of_rankings_equals_that_of_the_krippendorff_package(site):
     team = FormTeam(site, [ORDER], [REPLIES[0] | {"text": f"Text {number}"} for number in range(20)])
     orders, chance = list(itertools.permutations(range(3))), random.Random(1)

@@ -68,7 +68,6 @@ def test_drafts_keep_the_texts_spelling_and_mark_what_was_heard_differently(tmp_
     assert marked(tmp_path) == ["Gulls"]
 
 
-@pytest.mark.slow
 def test_the_text_can_be_an_e_book(tmp_path):
     chapters = {"book/a.xhtml": " ".join(STORY[2:]), "book/b.xhtml": " ".join(STORY[:2])}
     (tmp_path / "a.epub").write_bytes(epub(["b.xhtml", "a.xhtml"], chapters))
@@ -83,33 +82,28 @@ def test_a_skipped_sentence_is_in_no_draft(tmp_path):
     assert marked(tmp_path) == ["Oakes.", "By"]
 
 
-@pytest.mark.slow
 def test_a_sentence_that_only_the_recogniser_missed_stays(tmp_path):
     assert aligned(tmp_path, STORY, [*STORY[:2], "_ " * 9, *STORY[3:]]) == (STORY, [])
     assert marked(tmp_path) == STORY[2].split()
 
 
-@pytest.mark.slow
 def test_added_speech_is_in_the_draft(tmp_path):
     read = [*STORY[:2], "sorry let me turn this page", *STORY[2:]]
     assert aligned(tmp_path, STORY, read) == (read, [("added", read[2])])
     assert marked(tmp_path) == read[2].split()
 
 
-@pytest.mark.slow
 def test_a_recognisers_loop_is_in_no_draft(tmp_path):
     found, passages = aligned(tmp_path, STORY, [*STORY[:2], "thank you " * 12, *STORY[2:]])
     assert (found, [kind for kind, _ in passages]) == ([*STORY[:2], "", *STORY[2:]], ["loop"])
 
 
-@pytest.mark.slow
 def test_marks_that_stand_alone_go_with_the_words_that_they_open_or_close(tmp_path):
     text = ["Elle ouvrit la porte.", "— « Qui est là ? »", "« Personne, madame ! »"]
     heard = ["elle ouvrit la porte", "qui est là", "personne madame"]
     assert aligned(tmp_path, [text[0] + "\n\n" + text[1], text[2]], heard)[0] == text
 
 
-@pytest.mark.slow
 def test_a_text_without_spaces_is_aligned_by_characters(tmp_path):
     text = ["今天下午，我们去公园。", "那里有很多漂亮的花。", "晚上再回家吃饭。"]
     heard = ["今天 下午 我门 去 公园", "那里 有 很多 漂亮 的 花", "晚上 在 回家 吃饭"]
@@ -134,7 +128,7 @@ def test_an_hour_with_errors_and_omissions_loses_no_word(tmp_path, seed):
     assert sorted(" ".join(found + skipped).split()) == sorted(" ".join(book + added).split())
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("text", ["Quarterly revenue rose in the north, and fell in the south of the country.", "…"])
 def test_another_text_is_refused(tmp_path, text):
     (tmp_path / "a.txt").write_text(text)

@@ -97,7 +97,6 @@ def test_an_import_adds_nothing_from_a_damaged_file(site, tmp_path, name, conten
     assert quorum(*command).returncode == 0
 
 
-@pytest.mark.slow
 def test_a_zstandard_file_may_start_with_a_skippable_frame(tmp_path):
     """pzstd writes one before each frame, with that frame's length."""
     frame = pyarrow.compress(CSV, "zstd", asbytes=True)

@@ -127,7 +127,7 @@ def test_every_extension_of_a_recording_is_one_in_a_webdataset(tmp_path):
         assert "recordings cannot be read" in quorum("measure", tmp_path / "train.tar", expect=(2,)).stderr, extension
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["labels.pq", "labels.XLSM"])
 def test_consensus_does_not_write_csv_under_the_name_of_another_format(tmp_path, name):
     (tmp_path / "votes.csv").write_text("task,worker,label\n1,ann,a\n1,bob,a\n")

@@ -160,7 +160,6 @@ def test_the_api_reads_no_s3_by_default_and_never_the_servers_own_media(site, tm
         assert ("overlaps with the media" in done.stderr, done.returncode != 0) == (overlaps, overlaps)
 
 
-@pytest.mark.slow
 def test_a_damaged_character_in_a_list_of_texts_is_named(site, tmp_path):
     project = site.create_project("Damaged line", kind="classification", labels=["good", "bad"])
     (tmp_path / "texts.txt").write_bytes("Schöne Grüße aus Köln\n".encode() * 30 + b"Gr\xc3 Tee\n")

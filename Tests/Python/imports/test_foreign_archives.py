@@ -52,7 +52,7 @@ def zip_with(flags: int, method: int) -> bytes:
     return bytes(archive)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "content", "advice"), [
     ("rows.zip", zip_with(flags=1, method=0), "password"),
     ("rows.zip", zip_with(flags=0, method=9), "Deflate64"),

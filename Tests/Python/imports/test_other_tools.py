@@ -76,7 +76,7 @@ def test_import_consensus_and_measure_read_the_same_votes(new, name):
     assert [worker["answers"] for worker in workers] == [4, 4, 4]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["studio.csv", "hub.jsonl", "forms.csv"])
 def test_a_preview_has_what_it_takes_to_propose_a_project(site, name):
     tool, content, _ = EXPORTS[name]
@@ -271,7 +271,6 @@ def test_conll_is_recognised_in_any_scheme_and_encoding(new, scheme, name, encod
     assert project.spans() == MARKED
 
 
-@pytest.mark.slow
 def test_the_tags_of_token_lists_may_be_class_indices(new):
     names = ["O", "B-PER", "I-PER", "B-home_town", "I-home_town"]
     rows = [{"tokens": SENTENCE.split(), "ner_tags": [names.index(tag) for tag in SCHEMES["iob2"].split()]},
@@ -282,7 +281,6 @@ def test_the_tags_of_token_lists_may_be_class_indices(new):
     assert project.spans() == MARKED
 
 
-@pytest.mark.slow
 def test_token_lists_keep_their_annotators_and_their_other_labels(new):
     row = {"text": "Ada sings", "tokens": ["Ada", "sings"], "tags": ["B-PER", "O"], "label": "good"}
     table = lines(row | {"annotator": name} for name in PEOPLE)

@@ -60,7 +60,7 @@ def test_only_the_speech_is_read_and_at_its_times(project, name):
     assert [segment[:3] for segment in segments(project, name, SAME_SPEECH[name])] == SAID
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "content", "texts"), [
     ("a.tsv", 'start\tend\ttext\n0\t900\t"Go on,\n900\t2000\tplease."\n2000\t3000\t"No."\n',
      ['"Go on,', 'please."', '"No."']),
@@ -122,7 +122,7 @@ def test_chat_without_times_is_placed_or_reported(project, tmp_path):
     assert "from line 9 on" in result["left_out"][0] and "placed by their neighbours" in str(result["notes"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "content", "option", "unread"), [
     ("talk.TextGrid", beside_speech("Deutsch", "Na, hallo.", "Tschüss."), "--tier=Ann", "Deutsch"),
     ("talk.TextGrid", talk.textgrid({"Ann": SAID, "scene": [(0, 8, "at the door")]}), "--tier=Ann", "scene"),
@@ -136,7 +136,7 @@ def test_an_unclear_role_is_asked_about(project, tmp_path, name, content, option
     assert unread in str(project.load(path, "--dry-run", option)["notes"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("name", "content", "problem"), [
     ("talk.xml", '<?xml version="1.0"?><tt xmlns="http://www.w3.org/ns/ttml"/>', "(TTML), which Quorum does not read"),
     ("talk.json", '{"results": [{"alternatives": [{"words": [{"startTime": "1s"}]}]}]}', "(Google Cloud"),

@@ -258,7 +258,6 @@ def test_row_numbers_with_gaps_restart_in_each_file_but_shared_identifiers_warn(
         assert verdict("leakage.index", *options) == expected
 
 
-@pytest.mark.slow
 def test_one_duplicate_in_a_small_split_passes_and_two_warn(tmp_path):
     rows = texts(count=150)
     for count, expected in ((1, "pass"), (2, "warn")):

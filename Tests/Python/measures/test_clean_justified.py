@@ -103,7 +103,7 @@ def test_every_dropped_duplicate_equals_a_kept_row(tmp_path, seed):
     assert len(left) == len(set(left))
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "options", [[], ["--text", "structure"], ["--input", "structure"], ["--drop", "duplicates.exact"]]
 )
@@ -124,7 +124,6 @@ def test_no_warning_is_given_for_unequal_duplicates_that_were_dropped_on_request
     assert len(changes) == 7 and "kept" not in done.stderr
 
 
-@pytest.mark.slow
 def test_a_kept_split_costs_train_no_string_that_only_looks_like_its_number(tmp_path):
     def releases(minor):
         return [{"package": f"package number {number}", "release": f"{number}.{minor}"} for number in range(60)]
@@ -134,7 +133,6 @@ def test_a_kept_split_costs_train_no_string_that_only_looks_like_its_number(tmp_
     assert [(line["split"], line["row"]) for line in changes] == [("train", "7")]
 
 
-@pytest.mark.slow
 def test_numbers_that_two_files_spell_differently_still_end_in_one_split(tmp_path):
     random = Random(1)
     train = [{"width": random.randrange(10**6), "depth": random.randrange(10**6)} for _ in range(200)]
@@ -153,7 +151,7 @@ def capitals(rows):
     return [row | {"query": row["query"].upper()} for row in rows]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("divides", [True, False])
 def test_rows_that_only_the_checks_call_equal_end_in_one_split(tmp_path, divides):
     rows = list({row["query"]: row for row in queries()}.values())
@@ -187,7 +185,6 @@ def test_a_table_of_genotypes_is_divided_although_the_checks_call_all_its_rows_e
     assert "train 193, validation 25, test 25; 0 rows dropped" in done.stdout
 
 
-@pytest.mark.slow
 def test_copies_of_a_kept_split_that_differ_as_stored_go_only_on_request(tmp_path):
     rows = list({row["query"]: row for row in queries()}.values())
     splits = {"train": rows[:140], "test": rows[140:] + capitals(rows[:20])}
@@ -322,7 +319,7 @@ def test_only_the_repeated_records_are_reported_among_matches_by_chance(tmp_path
     assert len((tmp_path / "rows/leakage.exact_overlap.csv").read_text().splitlines()) == 1 + 2 * 3
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", [str, "S{:05}".format])
 def test_splits_that_each_number_their_rows_match_only_by_chance(tmp_path, name):
     random = Random(1)
@@ -379,7 +376,6 @@ def test_the_rows_of_an_accepted_problem_stay(tmp_path, entries, options, droppe
     assert [line["split"] for line in changes] == [split for split, count in dropped.items() for _ in range(count)]
 
 
-@pytest.mark.slow
 def test_an_accepted_group_leak_moves_no_rows_but_copies_still_go(tmp_path):
     splits = {
         name: [row | {"author": sum(row["text"].encode()) % 12} for row in rows] for name, rows in tickets().items()

@@ -103,7 +103,6 @@ def test_an_ordinary_csv_file_needs_no_card(tmp_path):
     assert load(tmp_path) == {"train": rows}
 
 
-@pytest.mark.slow
 def test_splits_with_different_quoting_are_written_anew(tmp_path):
     train = [row | {"text": '"' + row["text"]} for row in ROWS[:20]]
     test = ending_in("\nand more")[20:]
@@ -171,7 +170,7 @@ def test_types_hold_beyond_the_first_block_of_rows(tmp_path):
     assert load(tmp_path) == {"train": rows}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("has_codes", [False, True])
 def test_a_split_without_labels_is_loaded(tmp_path, has_codes):
     rows = [row | {"zip": f"0{number}" if has_codes else number} for number, row in enumerate(ROWS)]
@@ -189,7 +188,6 @@ def test_nan_and_trailing_commas_become_standard_json(tmp_path):
     assert load(tmp_path) == {"train": rows}
 
 
-@pytest.mark.slow
 def test_json_keys_and_fractions_that_only_a_later_split_has_are_loaded(tmp_path):
     train = [row | {"score": 1} for row in ROWS[:20]]
     test = [row | {"score": 0.5, "note": "checked"} for row in ROWS[20:]]
@@ -197,7 +195,7 @@ def test_json_keys_and_fractions_that_only_a_later_split_has_are_loaded(tmp_path
     assert load(tmp_path) == {"train": [row | {"note": None} for row in train], "test": test}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("options", [[], ["--clean-format", "standard"]])
 def test_splits_with_other_nested_columns_load(tmp_path, options):
     train = [row | {"turns": [{"role": "user", "1, 2": [0.5, 1.0]}]} for row in ROWS[:20]]

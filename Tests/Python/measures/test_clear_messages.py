@@ -44,7 +44,7 @@ def test_a_card_may_have_deeply_nested_columns_and_merge_keys(tmp_path, data):
     assert [(split["split"], split["rows"]) for split in measure(tmp_path, *QUICK)["inputs"]] == [("train", 60)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("options, message", [
     (["--compare", "absent.json"], "no such baseline; check the path, or write it first with --write-baseline"),
     (["--config", "rules.yaml"], "measure it with --settings rules.yaml"),
@@ -64,14 +64,12 @@ def test_a_failure_leads_with_what_is_not_accepted(tmp_path, data):
     assert not any(f"'{name}'" in reason for name in names[:3])
 
 
-@pytest.mark.slow
 def test_a_rule_that_was_not_tested_names_its_column(tmp_path, data):
     settings = settings_file(tmp_path, {"columns": {"age": {"min": 0}, "height": {"min": 0, "required": False}}})
     summary = outcome(data, "--settings", settings, "--checks", "rules")[0]["rules.range"]["summary"]
     assert summary == "the rule holds; 1 other rule could not be tested, because no split has 'height'"
 
 
-@pytest.mark.slow
 def test_a_time_that_only_its_offset_puts_out_of_range(tmp_path):
     (tmp_path / "times.csv").write_text("t,n\n2025-01-30 22:00:00-05:00,1\n2025-01-31 22:00:00-05:00,2\n")
     settings = settings_file(tmp_path, "columns:\n  t: {max: 2025-01-31}")

@@ -9,7 +9,7 @@ from support.measure import measure, values
 from support.shapes import by_id
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_every_layout_has_its_splits_transcripts_and_audio(tmp_path, layout):
     report = measure(write_folder(tmp_path / "corpus", LAYOUTS[layout]), "--checks", "stats.audio")
@@ -31,13 +31,11 @@ def test_speakers_of_a_kaldi_corpus_are_its_groups(tmp_path, tested, verdict):
         assert measure(*data, "--checks", "leakage.group")["verdict"] == verdict
 
 
-@pytest.mark.slow
 def test_recordings_that_a_corpus_does_not_list_are_unread_data(tmp_path):
     write_folder(tmp_path, LAYOUTS["librispeech"] | {"test/27/1/27-1-0000.flac": clip(2, "FLAC")})
     assert "27-1-0000.flac" in by_id(measure(tmp_path, "--checks", "stats.columns"))["reading.files"]["summary"]
 
 
-@pytest.mark.slow
 def test_file_names_leak_in_a_table_but_not_in_class_folders(tmp_path):
     names = {f"{label}/{label}_{take}.wav": label for label in ("owl", "wren") for take in range(50)}
     write_folder(tmp_path, dict.fromkeys(names, clip(0.1)))

@@ -41,13 +41,12 @@ def test_init_accepts_a_title_but_no_later_error_message(tmp_path):
     assert "line 43" in init("a.csv", "--force", cwd=tmp_path).stdout
 
 
-@pytest.mark.slow
 def test_an_extra_cell_does_not_shift_the_columns(tmp_path):
     write_folder(tmp_path, {"a.csv": "side,price\n" + "".join(f"{'ab'[n % 2]},{n},0\n" for n in range(20))})
     assert "3 fields where the header has 2" in run(tmp_path / "a.csv", expect=(2,)).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind, cells, expected", [
     ("int", [1, "2", 3.0, None, "x"], [1, 4]), ("bool", [0, 1, True, "true"], [3]),
     ("str", ["a", ["a"], "[1]", 7, {"a": 1}], [1, 3, 4]), ("text", ["a", ["a"]], []),

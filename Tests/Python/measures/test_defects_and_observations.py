@@ -72,7 +72,6 @@ def test_a_defect_and_an_observation_of_one_id_are_one_problem(tmp_path):
     assert problem["tier"] == "defect" and "'price'" in problem["observation"]["text"]
 
 
-@pytest.mark.slow
 def test_copies_are_one_problem_with_a_line_for_each_pair_of_splits(tmp_path):
     train = texts(1, 300)
     data = dataset(tmp_path, train=train, validation=train[:4] + texts(2, 96), test=edited(train[10:19]) + texts(3, 91))
@@ -151,7 +150,6 @@ def test_a_new_category_beside_the_known_ones_is_an_observation(tmp_path):
     assert {each["tier"] for each in report["problems"] if "splits.novel" in each["checks"]} == {"observation"}
 
 
-@pytest.mark.slow
 def test_a_split_without_texts_leads_the_report(tmp_path):
     report = measure(dataset(tmp_path, train=texts(1, 100), test=[{"text": ""}] * 40))
     assert (report["problems"][0]["id"], report["verdict"]) == ("stats.text", "fail")

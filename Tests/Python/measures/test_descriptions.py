@@ -152,7 +152,6 @@ def test_a_mistake_is_named_with_its_line(tmp_path, line, said):
     assert "quorum.yaml: line 3" in error and said in error
 
 
-@pytest.mark.slow
 def test_a_subset_cannot_be_named_after_a_folder_above(tmp_path):
     folder_of(tmp_path, {"a...csv": texts(0, 5), "ab.csv": texts(10, 5)})
     assert "cannot have this name" in run(*described(tmp_path, 'data: "a{subset}.csv"\n'), expect=(2,)).stderr

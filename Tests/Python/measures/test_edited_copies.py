@@ -180,7 +180,6 @@ def test_rows_outside_the_guarantee_are_counted_in_the_default_report(tmp_path):
     assert "edited copies may be missed for 12 of 212 test rows" in said(data)
 
 
-@pytest.mark.slow
 def test_exact_duplicates_in_train_excuse_no_leak(tmp_path):
     data = leaking_texts(tmp_path, 2000)
     train = pandas.read_csv(data / "train.csv")
@@ -216,7 +215,7 @@ def test_edited_duplicates_in_a_table_excuse_no_leak(leaked, verdict, tmp_path):
     assert check["examples"][0]["text"].startswith("gauge_")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("kind", ["texts", "table"])
 def test_variants_that_were_made_before_the_split_warn_and_get_no_repair(kind, tmp_path):
     random = Random(14)
@@ -279,7 +278,7 @@ def test_an_instruction_that_chance_divides_is_no_shared_passage(in_train, in_te
     assert next(pair["rows"] for pair in pairs if pair["from"] == "test") == rows
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("leaked, verdict", [(0, "pass"), (40, "fail")])
 @pytest.mark.parametrize("crowd", ["narrow", "missing"])
 def test_a_test_split_with_another_mix_of_rows_is_no_leak_and_hides_none(crowd, leaked, verdict, tmp_path):
@@ -298,7 +297,6 @@ def test_a_test_split_with_another_mix_of_rows_is_no_leak_and_hides_none(crowd, 
     assert result(write_splits(tmp_path / "data", train=train, test=test))["verdict"] == verdict
 
 
-@pytest.mark.slow
 def test_a_small_test_split_is_searched(tmp_path):
     random = Random(16)
     test = sentences(random, 12)
@@ -306,7 +304,6 @@ def test_a_small_test_split_is_searched(tmp_path):
     assert result(write_splits(tmp_path / "data", train=texts(train), test=texts(test)))["verdict"] == "fail"
 
 
-@pytest.mark.slow
 def test_a_leak_under_one_percent_warns_unless_the_user_has_set_that_share(tmp_path):
     random = Random(9)
     test = sentences(random, 5000)

@@ -82,7 +82,6 @@ def reading_only_the_start(request):
     return embeddings_response(SimpleNamespace(json={"input": texts}))
 
 
-@pytest.mark.slow
 def test_a_model_without_pytorch_weights_is_named_as_such(data, stand_in):
     assert "no PyTorch weights" in run(data, *CHECK, "--embed", "onnx", expect=(2,)).stderr
 
@@ -178,7 +177,7 @@ def test_another_model_behind_the_same_name_is_not_mixed_with_the_first(served, 
     assert pairs(measure(*served)) == PLANTED and len(sent(server)) == 61
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("response, message", [
     ((401, {}), "did not accept the key"),
     ((400, {"error": "this model cannot embed"}), "this model cannot embed"),
@@ -198,7 +197,6 @@ def test_a_folder_runs_again_only_when_it_has_changed(data, stand_in, tmp_path):
         assert ["started" in run(data, *CHECK, "--embed", tmp_path / "model").stderr for _ in range(2)] == [True, False]
 
 
-@pytest.mark.slow
 def test_the_child_ends_with_its_parent(data, stand_in):
     with subprocess.Popen([quorum_binary(), "measure", data, "--embed", "slow"], stderr=subprocess.PIPE) as process:
         assert process.stderr.readline() == b"started\n"
@@ -207,7 +205,7 @@ def test_the_child_ends_with_its_parent(data, stand_in):
         process.communicate(timeout=PATIENCE_SECONDS)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "model, message", [("unknown", "no such repository"), ("dying", "ended early"), ("./none", "neither a folder")])
 def test_a_failing_model_ends_the_run(data, stand_in, model, message):

@@ -36,7 +36,7 @@ def findings(report):
     return [(check["id"], check["verdict"], check["summary"]) for check in report["checks"]]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "suffix, identifier", [("csv", "id"), ("csv", "number"), ("jsonl", "id"), ("parquet", "number")])
 def test_a_leak_is_found_as_without_them(tmp_path, suffix, identifier):
@@ -64,7 +64,6 @@ def test_stray_rows_without_a_split_do_not_hide_the_leak(tmp_path):
     assert overlap["verdict"] == "fail" and "5 of 15 test rows" in overlap["summary"]
 
 
-@pytest.mark.slow
 def test_empty_rows_of_two_splits_are_no_leak(tmp_path):
     rows = table().drop(columns="split")
     train = write(with_empty_rows(rows[:45], 45, 46), tmp_path / "train.csv")
@@ -79,13 +78,11 @@ def test_other_rows_keep_their_numbers(tmp_path):
     assert flagged == {row + 2 for row in COPIED}
 
 
-@pytest.mark.slow
 def test_a_table_without_splits_keeps_them_and_says_so(tmp_path):
     report = measure(write(with_empty_rows(table().drop(columns="split"), 60, 61), tmp_path / "data.csv"), *CHECKS)
     assert report["inputs"][0]["rows"] == 62 and any("2 empty rows were counted" in note for note in report["notes"])
 
 
-@pytest.mark.slow
 def test_a_table_of_only_empty_rows_is_refused(tmp_path):
     (tmp_path / "data.csv").write_text("text,label\n,\n,\n")
     assert "there are no rows" in run(tmp_path / "data.csv", expect=(2,)).stderr

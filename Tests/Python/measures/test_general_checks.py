@@ -82,7 +82,6 @@ def test_a_file_in_order_gets_no_pass(tmp_path):
     assert "in some order" in check["summary"]
 
 
-@pytest.mark.slow
 def test_a_lowercased_split_is_one_problem(tmp_path):
     train, test = completions(300), completions(100, seed=1)
     assert not problems(dataset(tmp_path, train=train, test=test))
@@ -106,7 +105,6 @@ def test_any_mixture_of_characters_is_measured(seed, tmp_path):
     assert measure(data, "--checks", "integrity.minority,integrity.blocks,drift.writing,stats.columns")["checks"]
 
 
-@pytest.mark.slow
 def test_accents_that_one_split_has_lost(tmp_path):
     rows = [{"prompt": row["prompt"].encode("ascii", "ignore").decode()} for row in completions(700)]
     train, test = rows[:400], rows[400:]

@@ -55,7 +55,6 @@ def test_data_of_unknown_size_loads_the_heap(tmp_path):
     assert process.returncode == 0
 
 
-@pytest.mark.slow
 def test_the_program_itself_replaces_nothing():
     symbols = subprocess.check_output(["nm", "--dynamic", "--defined-only", quorum_binary()], text=True)
     assert not {"malloc", "free", "read", "pread"} & set(symbols.split())

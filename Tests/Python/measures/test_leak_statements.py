@@ -22,7 +22,6 @@ def test_each_pair_of_splits_has_its_own_statement(tmp_path, check):
     assert 0 == found.index("9 of 39 test") < found.index("3 of 20 validation")
 
 
-@pytest.mark.slow
 def test_each_leaking_column_has_its_own_statement(tmp_path):
     labels = Random(1).choices(["kept", "lost"], k=120)
     rows = [{"refund": label == "lost", "desk": label[0], "label": label} for label in labels]
@@ -30,7 +29,6 @@ def test_each_leaking_column_has_its_own_statement(tmp_path):
     assert "'refund' alone predicts" in found and "'desk' alone predicts" in found
 
 
-@pytest.mark.slow
 def test_a_shared_group_is_named_unless_examples_are_off_and_personal_data_is_masked(tmp_path):
     def data(author):
         rows = [{"text": text, "author": author} for text in sentences(Random(1), 20)]

@@ -62,7 +62,6 @@ def test_label_rates_equal_fairlearn_and_statsmodels(tmp_path):
     assert 0.5 < found["sex"]["ratio"] < 0.8 and verdicts(report)["bias.label_rate"] == "warn"
 
 
-@pytest.mark.slow
 def test_the_rarer_of_two_labels_is_compared(tmp_path):
     table = pandas.DataFrame([("f", "fraud")] * 20 + [("f", "legit")] * 980 + [("m", "fraud")] * 210
                              + [("m", "legit")] * 790,
@@ -119,7 +118,6 @@ def test_a_paradox_is_named(tmp_path):
     assert "Simpson" in found["summary"] and found["verdict"] == "warn"
 
 
-@pytest.mark.slow
 def test_equal_rates_pass(tmp_path):
     generator = numpy.random.RandomState(5)
     table = pandas.DataFrame({"sex": generator.choice(list("fm"), 1000), "label": generator.choice(list("ny"), 1000)})
@@ -270,7 +268,6 @@ def test_pairs_of_columns_equal_scipy(tmp_path):
     assert verdicts(report)["pairs.correlation"] == "pass"
 
 
-@pytest.mark.slow
 def test_columns_that_are_equal_only_in_train_name_that_split(tmp_path):
     train, test = people(300), people(100, seed=2)
     train["years"], test["years"] = train["age"], test["age"] + 1

@@ -122,7 +122,6 @@ def test_personal_data_is_found_and_masked(tmp_path):
     assert not any(each in text for list_ in VALID.values() for each in list_)
 
 
-@pytest.mark.slow
 def test_an_address_is_told_from_the_chinese_text_around_it(tmp_path):
     sentence = "这是一个没有任何空格的很长的句子"
     addresses = ["li.ming@qq.com", "josé@correo.es", "用户@例子.中国"]
@@ -213,7 +212,6 @@ def test_a_long_list_of_numbers_takes_no_longer_a_number(tmp_path):
     assert values(report, "privacy.pii")["columns"] == []
 
 
-@pytest.mark.slow
 def test_names_and_redactions_are_not_unsafe(tmp_path):
     texts = ["Merrill Lynch sold xxx shares"] * 50 + ["he was lynched"]
     report = measure(write(pandas.DataFrame({"text": texts}), tmp_path / "t.csv"), "--text", "text",
@@ -238,7 +236,7 @@ def test_unsafe_words_are_counted_by_category(tmp_path):
     assert "line 1" in run(path, "--lexicon", more, expect=(2,)).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("copied_before", [True, False])
 def test_copies_of_a_rare_class_across_splits(tmp_path, copied_before):
     generator = numpy.random.RandomState(2)
@@ -299,7 +297,7 @@ def test_thresholds_come_from_a_file(tmp_path):
     assert verdicts == ["fail", "warn"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("content, words", [
     ("drift.columns:\n  psi_warn: 0.2\n  psi_fial: 1\n", ["line 3", "psi_fial", "psi_fail"]),
     ("drift.colums:\n  psi_warn: 0.2\n", ["line 1", "drift.colums", "drift.columns"]),
@@ -316,7 +314,6 @@ def test_a_wrong_threshold_is_named(tmp_path, content, words):
     assert all(word in error for word in ["limits.yaml", *words]), error
 
 
-@pytest.mark.slow
 def test_ip_addresses_with_a_port_are_found(tmp_path):
     texts = ["from 203.0.113.45:8080 today", "203.0.113.45: refused", "from 192.168.1.1:80", "version 1.2.3.4:5"]
     path = write(pandas.DataFrame({"text": texts}), tmp_path / "t.csv")

@@ -125,7 +125,6 @@ def test_categories_with_nothing_in_common_drift_most(tmp_path):
     assert verdict_of(report, "drift.columns") == "fail" and ours["jensen_shannon"] == 1
 
 
-@pytest.mark.slow
 def test_a_reference_is_compared_with_every_split(tmp_path, tables):
     train, test = tables
     reference = write(test, tmp_path / "reference.csv")
@@ -163,7 +162,6 @@ def test_words_equal_scipy(tmp_path):
         assert ours["p"] * 200 == pytest.approx(round(ours["p"] * 200)) and (ours["p"] > 0.01) == (verdict == "pass")
 
 
-@pytest.mark.slow
 def test_words_of_each_split_are_judged(tmp_path):
     # The validation split is small and differs by chance; the test split is large and does have other words.
     generator = numpy.random.RandomState(12)
@@ -181,7 +179,6 @@ def test_words_of_each_split_are_judged(tmp_path):
     assert verdict_of(report, "drift.vocabulary") == "warn"
 
 
-@pytest.mark.slow
 def test_a_classifier_tells_splits_apart_as_scikit_learn_does(tmp_path):
     generator = numpy.random.RandomState(3)
     covariance = [[1, 0.9], [0.9, 1]]
@@ -206,7 +203,7 @@ def test_a_classifier_tells_splits_apart_as_scikit_learn_does(tmp_path):
     assert 0.4 < values(report, "drift.multivariate")["pairs"][0]["auc"] < 0.6
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("zeros, verdict", [(300, "fail"), (945, "pass")])
 def test_drift_from_mostly_zeros(tmp_path, zeros, verdict):
     train, test = (pandas.DataFrame({"x": [0] * count + [row % 50 + 0.5 for row in range(1000 - count)]})

@@ -29,7 +29,6 @@ def test_json_lines_are_read_in_the_named_encoding(tmp_path):
     assert "Ã©" in json.dumps(values(report, "stats.labels"), ensure_ascii=False)
 
 
-@pytest.mark.slow
 def test_a_missing_shard_is_named_in_full(tmp_path):
     (tmp_path / "my train-00000-of-00002.csv").write_text("a,b\n1,2\n")
     assert "file 2 of 2 of 'my train' is missing" in run(tmp_path, expect=(2,)).stderr

@@ -10,7 +10,7 @@ from support.layouts import SHARED, TEST, TRAIN, card, inputs, leaked, put
 from support.measure import measure, run
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("names, found", [
     (["train", "test", "holdout"], True), (["unsupervised", "train", "test"], True),
     (["train-clean-100", "dev-other", "x"], True),
@@ -34,7 +34,6 @@ def test_the_column_of_splits_is_named(tmp_path):
         assert "leave --split x out" in run(*data, "--split", "x", expect=(2,)).stderr
 
 
-@pytest.mark.slow
 def test_a_column_that_names_the_split_hides_no_shared_row(tmp_path):
     put(TRAIN.assign(split="train"), tmp_path / "train.csv")
     put(TEST.assign(split="test"), tmp_path / "test.csv")
@@ -76,7 +75,6 @@ def test_every_file_that_is_not_read_is_named(tmp_path):
             for each in report["settings"]["left_out"]] == ["sheet.xlsx", "test.csv.gz", "train-000000.tar.gz"]
 
 
-@pytest.mark.slow
 def test_json_of_a_split_is_data(tmp_path):
     put(TRAIN, tmp_path / "train.json")
     put(TEST, tmp_path / "test.jsonl")

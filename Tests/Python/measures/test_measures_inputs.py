@@ -148,7 +148,7 @@ def test_webdataset(splits, tmp_path):
     assert values(by_sound, "duplicates.exact")["splits"][0]["groups"] == 7
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.PAX_FORMAT, tarfile.GNU_FORMAT])
 def test_every_kind_of_tar(form, tmp_path):
     folder = "a" * 90 + "/" + ("b" * 60 if form == tarfile.USTAR_FORMAT else "é" * 100)
@@ -189,7 +189,7 @@ def test_links_and_large_members_of_a_tar(tmp_path):
     assert "member 'a.json' is a text of 68719476736 bytes" in run(tmp_path / "train.tar", expect=(2,)).stderr
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("damage, said", [
     (lambda tar: tar[:1500], "cut off"), (lambda tar: tar[:1000], "cut off"),
     (lambda tar: b"\x1f\x8b" + tar[2:], "no tar header"),
@@ -243,7 +243,6 @@ def test_lists_of_recordings(tmp_path):
     assert overlap(report) == {("train", "dev"): 4, ("dev", "train"): 4}
 
 
-@pytest.mark.slow
 def test_recordings_in_folders_of_their_labels(tmp_path):
     for split, label, count in (("train", "dog", 3), ("train", "cat", 2), ("test", "cat", 1), ("test", "dog", 1)):
         folder = tmp_path / split / label
@@ -254,7 +253,6 @@ def test_recordings_in_folders_of_their_labels(tmp_path):
     assert values(report, "stats.labels")["splits"][0]["counts"] == {"dog": 3, "cat": 2}
 
 
-@pytest.mark.slow
 def test_what_belongs_to_no_split_is_said(splits, tmp_path):
     for name in ("train", "test", "validated"):
         splits["test" if name == "test" else "train"].to_csv(tmp_path / f"{name}.tsv", sep="\t", index=False)

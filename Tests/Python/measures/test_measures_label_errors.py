@@ -107,7 +107,6 @@ def test_a_label_that_no_row_has_may_be_the_right_one(tmp_path):
     assert values(report, "labels.errors")["confident_joint"]["labels"] == list("abcde")
 
 
-@pytest.mark.slow
 def test_labels_as_probable_as_another_are_no_findings(tmp_path):
     shares = numpy.array([[0.6, 0.4]] * 20 + [[0.4, 0.6]] * 20 + [[0.5, 0.5]] * 3 + [[0.4999999, 0.5000001]] * 3)
     found = errors(tmp_path, numpy.array([0] * 20 + [1] * 20 + [0, 1, 0] * 2), shares)
@@ -204,7 +203,6 @@ def test_the_order_of_rows_changes_nothing(tmp_path):
     assert found(1) == first and found(2) == first and all(len(each) > 5 for each in first[0].values())
 
 
-@pytest.mark.slow
 def test_a_joint_of_many_labels_differs_from_that_of_cleanlab_by_tied_remainders_alone(tmp_path):
     import cleanlab
     labels, _, shares = many(classes=20, rows=2000)

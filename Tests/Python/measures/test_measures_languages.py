@@ -84,7 +84,7 @@ def test_it_is_what_pycld2_says(tmp_path):
     assert by_tag(ours) | {"unreliable": ours["unreliable"]["texts"]} == {"unreliable": 0} | theirs
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("mark", ["\0", "\x01\x7f", "\u0085", "\ufffe", "\ufdd0", "\U0010ffff"])
 @pytest.mark.parametrize("tag", ["en", "ru"])
 def test_what_is_no_text_between_words_changes_nothing(tmp_path, mark, tag):
@@ -121,7 +121,7 @@ def test_copies_are_in_the_sample_as_often_as_in_the_data(tmp_path):
     assert low < 0.5 < high
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("german, verdict", [(0.05, "pass"), (0.3, "warn")])
 def test_splits_in_other_languages_are_a_warning(tmp_path, german, verdict):
     def rows(share):
@@ -144,7 +144,6 @@ def test_splits_in_other_languages_are_a_warning(tmp_path, german, verdict):
                        tmp_path / "thresholds.yml")["verdict"] == "pass"
 
 
-@pytest.mark.slow
 def test_people_read_of_them(tmp_path):
     path = texts(tmp_path / "texts.parquet", *[ARTICLE["en"]] * 3, ARTICLE["fr"])
     printed = run(path, "--text", "text", "--checks", "stats.text", "--html", tmp_path / "r.html", "--markdown",
@@ -154,7 +153,6 @@ def test_people_read_of_them(tmp_path):
     assert "30.1 to 95.4 %" in (tmp_path / "r.html").read_text()
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(bool(WHEEL_SITE), reason="The wheel always loads its own CLD2.")
 def test_without_the_library_the_rest_is_measured(tmp_path, monkeypatch):
     (tmp_path / "libcld2.so.0").touch()

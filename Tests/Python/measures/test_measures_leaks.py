@@ -56,7 +56,7 @@ def test_rows_drawn_alike_pass_every_check(tmp_path):
     assert len(ran) >= 25
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["iris", "wine", "digits", "breast_cancer"])
 @pytest.mark.parametrize("seed", [0, 1])
 def test_random_splits_of_clean_data_do_not_fail(tmp_path, name, seed):
@@ -129,7 +129,6 @@ def test_passages_equal_brute_force(tmp_path):
             for row in source) > 0
 
 
-@pytest.mark.slow
 def test_order_and_identifiers_equal_scipy(tmp_path):
     generator = numpy.random.RandomState(3)
     labels = generator.choice(list("abc"), 400, p=[0.5, 0.3, 0.2])
@@ -157,7 +156,6 @@ def test_order_and_identifiers_equal_scipy(tmp_path):
     assert close(order["statistic"], expected.statistic) and close(order["p"], expected.pvalue)
 
 
-@pytest.mark.slow
 def test_label_mix_equals_scipy(tmp_path):
     generator = numpy.random.RandomState(4)
     train = pandas.DataFrame({"color": generator.choice(list("rgb"), 300), "label": generator.choice(list("xyz"), 300)})
@@ -180,7 +178,6 @@ def test_label_mix_equals_scipy(tmp_path):
         assert verdicts(report)["splits.novel"] == verdict
 
 
-@pytest.mark.slow
 def test_a_numeric_target_is_no_class(tmp_path):
     table = datasets.load_diabetes(as_frame=True).frame
     train, test = (each.reset_index(drop=True) for each in train_test_split(table, test_size=0.3, random_state=0))
@@ -188,7 +185,7 @@ def test_a_numeric_target_is_no_class(tmp_path):
     assert verdicts(report)["splits.novel"] == "pass" and values(report, "splits.novel")["label_mix"] is None
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("fitted_on, verdict", [("all", "fail"), ("train", "pass")])
 def test_scaling_before_splitting(tmp_path, fitted_on, verdict):
     generator = numpy.random.RandomState(5)
@@ -213,7 +210,6 @@ def test_identifiers_on_both_sides(tmp_path):
     assert [each["rows"] for each in values(report, "leakage.index")["columns"]] == [10, 10]
 
 
-@pytest.mark.slow
 def test_row_numbers_with_leading_zeros_start_again_in_each_file(tmp_path):
     generator = numpy.random.RandomState(6)
     tables = [pandas.DataFrame({"id": [f"{row:04}" for row in range(1, rows + 1)], "x": generator.rand(rows),
@@ -236,7 +232,6 @@ def test_training_on_the_future(tmp_path):
         assert verdicts(measure(*files, "--checks", "leakage.time"))["leakage.time"] == ("warn" if late else "pass")
 
 
-@pytest.mark.slow
 def test_columns_that_tell_the_label_are_judged_as_scikit_learn_does(tmp_path):
     generator = numpy.random.RandomState(6)
     rows = 1500
@@ -280,7 +275,7 @@ def test_a_column_known_after_the_label_fails(tmp_path):
     assert verdicts(report)["leakage.target"] == "pass"
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("classes", [10, 20, 50])
 def test_a_class_written_as_a_number_is_told_by_its_copy(classes, tmp_path):
     generator = numpy.random.RandomState(7)
@@ -296,7 +291,6 @@ def test_a_class_written_as_a_number_is_told_by_its_copy(classes, tmp_path):
     assert max(each["accuracy"] for each in features if each["feature"] == "noise") < 1 / classes + 0.05
 
 
-@pytest.mark.slow
 def test_numbers_of_rows_that_recur_are_no_categories(tmp_path):
     """Else every measurement would tell its row, and so the label."""
     generator = numpy.random.RandomState(7)
@@ -313,7 +307,7 @@ NAMES = {
     "0001-cat": lambda label, row: f"{'x-' * (row % 3)}{row:04}-{label}"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("form", NAMES)
 def test_names_that_hold_the_label_fail(form, tmp_path):
     generator = numpy.random.RandomState(8)
@@ -353,7 +347,6 @@ def test_a_word_that_gives_the_label_away_fails(tmp_path):
     assert "unsubscribe" in next(each["summary"] for each in report["checks"] if each["id"] == "leakage.target")
 
 
-@pytest.mark.slow
 def test_folders_of_recordings_are_their_labels_rightly(tmp_path):
     table = pandas.DataFrame({"path": [f"{'cat' if row % 2 else 'dog'}/{row:03}.wav" for row in range(200)],
                               "label": ["cat" if row % 2 else "dog" for row in range(200)]})
@@ -365,7 +358,6 @@ def test_folders_of_recordings_are_their_labels_rightly(tmp_path):
     assert verdicts(report)["leakage.target"] == "fail"
 
 
-@pytest.mark.slow
 def test_a_label_inside_an_object_is_not_told_by_the_object(tmp_path):
     rows = [{"length": index * 7919 % 101, "meta": {"lang": ["de", "fr"][index * 31 % 97 % 2]}} for index in range(300)]
     (tmp_path / "rows.jsonl").write_text("".join(json.dumps(row) + "\n" for row in rows))

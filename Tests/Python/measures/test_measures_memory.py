@@ -190,7 +190,6 @@ def test_spilling_works_on_a_file_system_without_unnamed_files(tmp_path, monkeyp
     assert "refused" in result.stderr and taken(result.stdout)[1] > 0 and not list(folder.iterdir())
 
 
-@pytest.mark.slow
 def test_data_that_memory_and_disk_cannot_hold_is_refused_unread(small_disk, tmp_path):
     path = tmp_path / "data.csv"
     path.touch()
@@ -221,7 +220,7 @@ def test_nothing_stays_after_a_failure(tmp_path):
     assert not list(folder.iterdir())
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("end", [signal.SIGTERM, signal.SIGKILL])
 def test_nothing_stays_however_it_ends(end, tmp_path):
     folder = tmp_path / "temporary"
@@ -240,7 +239,7 @@ def test_nothing_stays_however_it_ends(end, tmp_path):
     assert not list(folder.iterdir())
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("flags, words", [
     (["--memory", "much"], ["'much' is not a size", "4GB"]),
     (["--memory", "1XB"], ["'1XB' is not a size"]),
@@ -258,7 +257,7 @@ def test_bad_bounds_are_named(tmp_path, flags, words):
         assert word in result.stderr and word in message
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("limit", [[], ["--memory", "1GB"]])
 def test_a_folder_in_memory_is_refused(limit, tmp_path):
     kinds = {line.split()[1]: line.split()[2] for line in Path("/proc/mounts").read_text().splitlines()}

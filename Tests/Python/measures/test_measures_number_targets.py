@@ -140,7 +140,7 @@ def test_what_tells_the_label_in_training_alone(tmp_path):
     assert verdict == "pass" and abs(found["changes"][0]["difference"]) < 0.1
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "label", [[1e308, -1e308] * 30 + list(range(60)), [float("inf")] * 5 + list(range(100)), list(range(40)) * 3])
 def test_odd_labels_are_no_error(tmp_path, label):
@@ -168,7 +168,6 @@ def test_the_unit_of_labels_changes_nothing(tmp_path, exponent):
     assert target(write(table, tmp_path / "copy.parquet"))[0] == "fail"
 
 
-@pytest.mark.slow
 def test_labels_that_are_all_the_same_cannot_be_told(tmp_path):
     table = pandas.DataFrame({"x": range(100), "label": [1.5] * 100})
     other = pandas.DataFrame({"x": range(100), "label": numpy.arange(100) / 7})
@@ -177,7 +176,7 @@ def test_labels_that_are_all_the_same_cannot_be_told(tmp_path):
     assert report["checks"][0]["verdict"] == "skipped" and "same number" in report["checks"][0]["summary"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("draw", [
     *(lambda generator, size=size: generator.randn(size) for size in (60, 100, 400)),
     lambda generator: generator.lognormal(0, 1, 2000), lambda generator: generator.lognormal(0, 3, 2000),

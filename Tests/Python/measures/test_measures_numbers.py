@@ -48,7 +48,6 @@ def test_whole_numbers_that_one_split_has_as_floats_are_equal(suffix, tmp_path):
             for each in values(report, "stats.labels")["splits"]] == [{"0": 30, "1": 30}, {"0": 15, "1": 15}]
 
 
-@pytest.mark.slow
 def test_names_of_digits_stay_names(tmp_path):
     train = pandas.DataFrame({"code": [f"{row:03}" for row in range(60)], "label": ["a", "b"] * 30})
     test = pandas.DataFrame({"code": [str(row) for row in range(60)], "label": ["a", "b"] * 30})
@@ -72,7 +71,7 @@ def test_long_numbers_are_told_apart(tmp_path):
         assert (column["distinct"], column["constant"], column["top"]) == (200, False, [])
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "of_label", [("inf", None), ("-inf", None), ("inf", "-inf"), ("1e308", "-1e308"), ("1e308", "inf")])
 def test_infinite_and_huge_numbers_tell_the_label_as_any(of_label, tmp_path):
@@ -136,7 +135,6 @@ def test_an_image_under_another_name_is_the_same(tmp_path):
     assert values(report, "duplicates.exact")["splits"][0]["rows"] == 2
 
 
-@pytest.mark.slow
 def test_a_missing_label_contradicts_none(tmp_path):
     train = pandas.DataFrame({"text": ["same words", "other words", "third words", "twice here", "twice here"],
                               "label": ["x", None, "y", "x", None]})
@@ -156,7 +154,7 @@ MOMENTS = [
     ("2024-01-01T23:00-0500", "2024-01-02T03:30+00", True), ("1969-12-31", "1970-01-01", False)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("train, test, is_late", MOMENTS)
 def test_moments_are_compared_whatever_their_zone(train, test, is_late, tmp_path):
     files = ["--train", write(pandas.DataFrame({"t": [train] * 20, "x": range(20)}), tmp_path / "train.csv"),
@@ -165,7 +163,7 @@ def test_moments_are_compared_whatever_their_zone(train, test, is_late, tmp_path
     assert values(report, "leakage.time")["columns"][0]["rows"] == (20 if is_late else 0)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("cell", ["2024-13-01", "2024-01-01T10", "soon"])
 def test_a_column_named_as_the_time_holds_times(cell, tmp_path):
     table = pandas.DataFrame({"t": ["2024-01-01"] * 3 + [cell] + ["2024-01-01"] * 6, "x": range(10)})

@@ -43,7 +43,6 @@ def test_a_list_above_the_splits_is_divided_by_its_folders(tmp_path):
     assert inputs(tmp_path / "metadata.csv") == {"data": 7}
 
 
-@pytest.mark.slow
 def test_splits_without_a_list_are_read_too(tmp_path):
     recordings = [path.read_bytes() for path in sorted(SOUNDS.glob("vm-*.wav"))[:6]]
     for split, part in (("train", recordings[:4]), ("test", recordings[3:])):
@@ -64,7 +63,6 @@ def test_splits_without_a_list_are_read_too(tmp_path):
     assert inputs(nemo) == {"train": 4, "test": 2}
 
 
-@pytest.mark.slow
 def test_labels_are_the_folders_of_all_splits(tmp_path):
     recording = SOUNDS / "vm-intro.wav"
     for name in ("train/cat/0", "train/dog/1", "test/cat/2"):

@@ -63,7 +63,7 @@ def test_the_power_law_is_that_of_scipy_and_powerlaw(tmp_path):
     assert finding(report, "stats.zipf")["verdict"] == "pass"
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("law, is_plausible", [("zipf", True), ("geometric", False)])
 def test_a_power_law_is_told_from_another(tmp_path, law, is_plausible):
     generator = numpy.random.RandomState(3)

@@ -28,7 +28,7 @@ def test_the_same_recording_in_every_row_is_still_a_constant(tmp_path):
     assert "'audio.bytes' has a constant value" in " ".join(run(tmp_path / "a.parquet").stdout.split())
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("extension", ["JPEG", "wav"])
 @pytest.mark.parametrize("names, splits", [
     ("n02917067_bullet_train n01_fish n02_hen", {"data": 3}),

@@ -49,7 +49,6 @@ def test_long_path_keeps_its_file_name_and_a_transcript_stays_the_text(tmp_path)
     assert (result["examples"][0]["text"], result["examples"][0]["path"]) == ("goodbye", names[1])
 
 
-@pytest.mark.slow
 def test_check_of_labels_names_the_recording_too(tmp_path):
     for seed in range(3):
         record(tmp_path / f"{seed}.wav", seed)
@@ -65,7 +64,6 @@ def test_embedded_image_is_named_by_the_path_beside_its_bytes(tmp_path):
     assert "blank: 'black.png'" in result["summary"] and list(listed_rows.path) == ["black.png"]
 
 
-@pytest.mark.slow
 def test_rows_without_media_have_no_path(tmp_path):
     data = save([{"text": "the same words"}] * 2, tmp_path / "data.jsonl")
     result, rows = flagged(tmp_path, data, "duplicates.exact")

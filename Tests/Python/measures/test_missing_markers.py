@@ -103,7 +103,6 @@ def test_rules_count_every_marker_among_numbers_as_missing(tmp_path):
     assert {finding["column"] for finding in outcomes(report)["rules.missing"][2]} == set(table)
 
 
-@pytest.mark.slow
 def test_markers_that_need_a_column_stay_values_for_rules_on_text(tmp_path):
     table = pandas.DataFrame({"town": ["Oslo"] * 30 + NEED_COLUMN, "size": range(30 + len(NEED_COLUMN))})
     (tmp_path / "rules.yaml").write_text("columns:\n  town: {missing: 0}\n")

@@ -202,7 +202,6 @@ def test_listed_names_lead_to_pictures_in_class_folders_unless_they_are_ambiguou
     assert found["leakage.target"]["verdict"] in ("pass", "skipped")
 
 
-@pytest.mark.slow
 def test_a_missing_picture_is_not_taken_from_another_split(tmp_path):
     listing = "filename,label\n" + "".join(f"{name},a\n" for name in SCENES)
     write_folder(tmp_path, {f"train/{name}": picture for name, picture in SCENES.items()} | {

@@ -53,7 +53,7 @@ def test_repeated_times_keep_their_own_values(tmp_path):
     assert parsed == stored
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("cells, is_constant", [
     ([None, 7, 7, 7], True), ([7, 7, None, 8], False), ([0.5, None, 0.5], True), ([0.5, 0.5, 1.5], False),
     ([True, True, True], True), ([True, True, False], False)])

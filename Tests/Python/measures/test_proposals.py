@@ -207,7 +207,7 @@ def column(first):
     return [row["text"] for row in texts(first, 60)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     "columns, expected",
     [
@@ -227,7 +227,6 @@ def test_roles_that_could_be_otherwise_raise_a_question(tmp_path, columns, expec
     assert [doubt["topic"] for doubt in measure(data, *QUICK).get("doubts", [])] == expected
 
 
-@pytest.mark.slow
 def test_subsets_with_the_same_columns_but_other_roles_raise_a_question(tmp_path):
     outcomes = {"a": ["won", "lost"] * 30, "b": ["won", "lost"] * 30, "c": [f"code {n}" for n in range(60)]}
     files = {

@@ -63,7 +63,7 @@ def test_a_threshold_for_one_column_leaves_the_others(tmp_path):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("text", "message"),
     [
@@ -132,7 +132,7 @@ def test_init_fixes_the_guess(tmp_path, data):
     assert "no column 'churn'" in failures(lambda table: table.rename(columns={"churn": "left"}))["rules.required"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix", ["csv", "parquet", "jsonl"])
 def test_data_passes_its_own_rules_which_quote_nothing_private(tmp_path, suffix):
     random = numpy.random.default_rng(1)
@@ -174,7 +174,7 @@ def test_data_passes_its_own_rules_which_quote_nothing_private(tmp_path, suffix)
     assert {check["verdict"] for check in checks.values()} == {"pass"}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("source, split_column", [("all.csv", "split"), ("folder", None)])
 def test_init_names_a_split_column_only_if_it_divides_the_data(tmp_path, source, split_column):
     rows = {"train": "1,train\n2,train\n3,train\n", "test": "4,test\n5,test\n"}

@@ -72,7 +72,7 @@ def test_padding_after_a_stray_quote_is_kept(tmp_path):
     assert clean(tmp_path, content)[1] == by_pandas(content, skipinitialspace=True)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("column", range(3))
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
 def test_unclosed_quote_that_swallows_a_row_is_refused(tmp_path, column, end):

@@ -21,7 +21,7 @@ def check_ids():
     return [line.split("\t")[0] for line in lines]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case.check}-{case.subject[:20]}")
 def test_a_problem_names_its_subject_and_has_its_tier(case, tmp_path):
     (tmp_path / "data").mkdir()

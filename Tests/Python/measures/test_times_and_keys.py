@@ -51,7 +51,7 @@ def ruled(folder, settings):
     return [data, "--checks", "rules", "--settings", settings_file(folder, settings)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("condition, per_split, words", [
     ("max(day) >= date('now', '-2 days')", False, None),
     ("max(day) >= date('now', '-2 days')", True, "in train: max(day) is 2020-01-01"),
@@ -69,7 +69,7 @@ def test_aggregates(condition, per_split, words, tmp_path):
     assert words in failures["rules.aggregate"] if words else checks["rules.aggregate"]["verdict"] == "pass"
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("condition, words", [
     ("price < 2 * avg(price)", "'price' stands outside"),
     ("max(price, 3) > 0", "'price' stands outside"),
@@ -95,7 +95,6 @@ def test_foreign_keys(tmp_path):
     assert "none.csv" in run(*refer(file="none.csv"), expect=(2,)).stderr
 
 
-@pytest.mark.slow
 def test_long_keys_are_not_rounded(tmp_path):
     (tmp_path / "keys.csv").write_text("key\n12345678901234567890\n")
     (tmp_path / "data.csv").write_text("key\n12345678901234567890\n12345678901234567891\n")

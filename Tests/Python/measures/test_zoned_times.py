@@ -39,7 +39,7 @@ def test_texts_equal_those_of_arrow(zone, unit, tmp_path):
     assert texts_as_read(times, tmp_path) == times.cast(pyarrow.string()).to_pylist()
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("unit, value, text", [
     ("ns", 2**63 - 1, "2262-04-11 23:47:16.854775807Z"),
     ("us", 2**63 - 1, "294247-01-10 04:00:54.775807Z"),

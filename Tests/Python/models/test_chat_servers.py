@@ -96,7 +96,7 @@ def failed_generation(output: str) -> tuple:
     return 400, {"error": {"message": message, "code": "json_validate_failed", "failed_generation": output}}
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("cut_off", [
     None, failed_generation("max completion tokens reached before generating a valid document"), failed_generation(""),
 ], ids=["finish_reason", "groq", "groq while thinking"])
@@ -109,14 +109,12 @@ def test_the_limit_of_tokens_starts_small_and_grows_for_a_model_that_thinks(tmp_
     assert all(request.json["response_format"]["type"] == "json_schema" for request in requests)
 
 
-@pytest.mark.slow
 def test_an_answer_that_never_ends_fails_without_raising_the_limit_for_others(tmp_path):
     summary, texts, requests = predicted(thinker(lambda text: 10**6 if text == "A" else 9), tmp_path, "AB", status=1)
     assert texts == ["B"] and "incomplete_response" in str(summary)
     assert len(requests) == 4 and limits(requests)[-1] == limits(requests)[0]
 
 
-@pytest.mark.slow
 def test_the_limit_does_not_grow_past_the_spending_limit(tmp_path):
     options = ["--price-output=1000000", "--spending-limit=500", "--no-reasons"]
     summary, _, requests = predicted(thinker(lambda _: 900), tmp_path, "A", *options, status=1)
@@ -130,7 +128,7 @@ def test_a_limit_that_is_set_is_sent_and_never_raised(tmp_path):
     assert texts == ["A"] and limits(requests) == [20_000, 20_000]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("status", [413, 429], ids=["groq", "openai"])
 def test_a_request_over_the_tokens_per_minute_fails_only_its_item(tmp_path, status):
     def respond(request):

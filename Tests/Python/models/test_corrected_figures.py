@@ -151,7 +151,6 @@ def test_unfinished_sample_counts_in_its_random_order(service):
     assert searched_cells(project, after) == cells(after)
 
 
-@pytest.mark.slow
 @pytest.mark.both_databases
 def test_discarded_and_erased_errors_widen_the_interval(service):
     rows = [row | {"group": row["id"]} for row in replies(800)]

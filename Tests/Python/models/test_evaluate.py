@@ -156,7 +156,6 @@ def test_few_recordings_are_compared_by_their_clips(recordings, improved, outcom
     assert ("on these recordings" in result["conclusions"][0]) == (recordings < 6)
 
 
-@pytest.mark.slow
 def test_terms_count_only_where_they_were_said():
     test = pd.DataFrame({"text": ["Siobhán dips it in celadon.", "Celadon is green in New York", "我住在北京"]})
     heard = ["siobhán dips it in sell it on", "salad is green in new old york celadon", "我住在北京"]

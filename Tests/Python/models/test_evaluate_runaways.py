@@ -56,7 +56,6 @@ def test_runaway_is_named_and_the_other_rows_get_their_own_verdict(compare, runa
     assert (others["rows"], others["value"], others["outcome"]) == (7, 0, "better")
 
 
-@pytest.mark.slow
 def test_runaway_of_the_baseline_is_no_clear_gain(compare):
     result = compare(first_replaced("and then " * 40), TRUTH)
     assert runaway_rows(result) == [1, 0]
@@ -64,7 +63,6 @@ def test_runaway_of_the_baseline_is_no_clear_gain(compare):
     assert "tuned has fewer word errors than base, 0 against 80" in result["conclusions"][0]
 
 
-@pytest.mark.slow
 def test_multiplied_rate_is_stated_without_a_runaway_too(compare):
     result = compare(first_replaced(f"Well {TRUTH[0]}"), first_replaced(""))
     assert runaway_rows(result) == [0, 0]
@@ -72,14 +70,12 @@ def test_multiplied_rate_is_stated_without_a_runaway_too(compare):
     assert "does not clearly differ" not in result["conclusions"][0]
 
 
-@pytest.mark.slow
 def test_one_wrong_word_is_no_verdict(compare):
     result = compare(TRUTH, first_replaced(f"Well {TRUTH[0]}"))
     assert runaway_rows(result) == [0, 0] and not word_errors(result, "all").get("leaning")
     assert "does not clearly differ" in result["conclusions"][0]
 
 
-@pytest.mark.slow
 def test_spoken_repeats_are_no_runaway_unless_they_are_multiplied(compare):
     truth = first_replaced("Row, row, row your boat. " * 8)
     result = compare(first_replaced("Row, row, row your boat. " * 7), first_replaced(truth[0] * 4), truth)

@@ -91,7 +91,6 @@ def test_an_uncertain_first_order_counts_until_every_task_is_labeled(sqlite_team
     assert freeze(desk)["test_origin"] == "any" and origin_check(desk, "v2")["verdict"] == "skipped"
 
 
-@pytest.mark.slow
 def test_a_sample_that_is_only_labeled_where_the_file_begins_does_not_count(sqlite_team):
     desk = Desk(sqlite_team, tickets(600))
     desk.label(list(desk.tickets)[:300])
@@ -160,7 +159,6 @@ def test_groups_keep_their_splits_and_a_models_labels_there_are_left_out(sqlite_
     assert origin_check(desk, "v2")["verdict"] == "warn" and len(export(desk, "v2", tmp_path / "older")) == 104
 
 
-@pytest.mark.slow
 @pytest.mark.both_databases
 def test_imported_splits_bring_no_label_of_a_model_in(team):
     options = {"keep_splits": True}
@@ -177,7 +175,6 @@ def test_imported_splits_bring_no_label_of_a_model_in(team):
     assert (version["examples"], version["omitted_model_labels"]) == (1, 10)
 
 
-@pytest.mark.slow
 def test_the_sample_stays_whole_and_its_copies_that_a_model_labeled_are_left_out(sqlite_team, tmp_path):
     rows = tickets(400)
     for original, copy in zip(rows[1:40], rows[41:80], strict=True):

@@ -81,7 +81,6 @@ def test_two_percent_may_be_missing_and_an_undo_brings_tasks_back(sqlite_team):
     assert desk.call("POST", "versions", {})["test_origin"] == "sample"
 
 
-@pytest.mark.slow
 def test_erased_groups_can_use_up_the_budget(team):
     desk = drawn_desk(team, tickets(400, lambda *_: 0), group_size=2)
     erase(desk, desk.complete_sample()[:16])
@@ -179,7 +178,7 @@ def test_the_bound_holds_if_exactly_the_models_errors_leave(sqlite_team):
     assert offered > projects / 2 and exceeded <= quick_or_whole(1, 10)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.both_databases
 @pytest.mark.parametrize("lose", [discard, erase])
 def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(team, lose):
@@ -193,7 +192,6 @@ def test_losing_tasks_after_an_acceptance_neither_ends_nor_restores_its_bound(te
     assert desk.call("GET", "offers")["offers"][0]["is_bound_lost"]
 
 
-@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_frozen_version_stops_being_the_sample_when_too_much_of_it_is_erased(team):
     desk = drawn_desk(team, tickets(300))

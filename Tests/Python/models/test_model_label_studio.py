@@ -390,7 +390,7 @@ def test_a_text_is_not_sent_under_a_configuration_for_audio(site):
     assert (batches(server), details(model)) == ([], ["the labeling configuration is not for text"])
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("question", "config", "error"),
     [

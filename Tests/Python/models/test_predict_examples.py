@@ -180,7 +180,6 @@ def test_predictions_for_whole_examples_reach_the_imported_items(site, predict):
     assert sent(predict) == rows and (done["items"], done["predictions"]) == (0, 6)
 
 
-@pytest.mark.slow
 def test_an_export_of_another_tool_is_sent_whole(predict):
     rows = examples("prompt", "response")
     path = predict.out.with_name("tasks.json")

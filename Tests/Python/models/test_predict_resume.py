@@ -95,7 +95,6 @@ def test_a_busy_server_costs_nothing_and_a_longer_table_only_its_new_rows(predic
     assert "line 1 has a different text for days.csv, item 0" in predict(*days, status=2)["error"]["message"]
 
 
-@pytest.mark.slow
 def test_a_wrong_address_leaves_nothing_behind(predict, days, tmp_path):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
@@ -122,7 +121,7 @@ def test_other_content_is_never_overwritten_or_mixed_in(predict, days):
     assert predict.out.read_text() == "My notes" and not journal.exists() and sent(predict) == TEXTS
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

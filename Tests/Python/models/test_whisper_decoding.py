@@ -104,20 +104,17 @@ def test_suspect_text_gives_way_to_the_best_sample(scripted, first):
     assert (text, segment.runaway) == (SENTENCE, None)
 
 
-@pytest.mark.slow
 def test_greedy_text_restores_a_skipped_passage_but_adds_no_loop(scripted):
     assert scripted((said(" Fold the middle."), said(SENTENCE, logprob=-0.4)))[0] == SENTENCE
     assert scripted((said(SENTENCE), said(SENTENCE.replace("dough", "door in"))))[0] == SENTENCE
     assert scripted((said(SENTENCE), said(SENTENCE, PHRASE * 4)))[0] == SENTENCE
 
 
-@pytest.mark.slow
 def test_spoken_repeats_are_not_replaced_by_a_shorter_sample(scripted):
     text, [segment] = scripted(said(PHRASE * 12, logprob=-0.1), [said(PHRASE, logprob=-0.3)])
     assert (text, segment.runaway) == (PHRASE * 12, None)
 
 
-@pytest.mark.slow
 def test_lasting_loop_is_cut_and_marked_and_not_replaced_by_nonsense(scripted):
     text, [segment] = scripted(said(" Rest" + PHRASE, PHRASE * 20, ends=False), [said(" Zip quo.", logprob=-3)])
     assert (text, segment.runaway) == (" Rest" + PHRASE, (0.08, 4))
@@ -138,7 +135,6 @@ def test_doubtful_window_keeps_only_a_probable_text(scripted):
     assert scripted(said(SENTENCE), speech=0.05)[0] == SENTENCE
 
 
-@pytest.mark.slow
 def test_long_text_in_an_unfamiliar_language_stays(scripted):
     text = " Mba'éichapa reiko, che angirũ? Ko ára iporã, ha jaháta ñemuhãme ko pyhareve."
     assert scripted(said(text, logprob=-1.4), [], speech=0.2)[0] == text
@@ -151,7 +147,7 @@ def test_prompt_is_dropped_after_an_echo_or_a_loop(scripted):
     assert scripted(said(" Ask Nguyen."), said(" Ask win."), prompt=GLOSSARY)[0] == " Ask Nguyen."
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("text", "unprompted", "is_echo"), [
     ("We run Kubernetes and SQL.", "We run Cooper Netties and sequel.", False),
     ("Kubernetes, Grafana, Prometheus.", "Cuba netties, graph Anna, promethius.", False),
@@ -163,7 +159,7 @@ def test_echo_differs_from_a_respelled_term(scripts, text, unprompted, is_echo):
     assert scripts.doubts.echoes(GLOSSARY, text, unprompted) == is_echo
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("texts", "joined"), [
     (["a month.", "Two"], "a month. Two"), ([" a month.", "", " Two"], "a month. Two"),
     (["좋다.", "오늘"], "좋다. 오늘"), ([" 你好。", " 今天"], "你好。今天"), (["สวัสดี", "ครับ"], "สวัสดีครับ")])
@@ -198,7 +194,6 @@ def test_searches_agree_with_transformers_and_repeat(scripts, toy):
             assert attempt.logprob == pytest.approx(logprob(attempt.tokens), abs=1e-3)
 
 
-@pytest.mark.slow
 def test_beams_find_the_text_that_begins_with_the_second_best_token(scripts):
     import torch
 

@@ -49,7 +49,7 @@ def test_bracket_may_begin_a_text_only_if_transcripts_often_do(whisper, texts, m
     assert config.eos_token_id not in config.begin_suppress_tokens
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("files", "chosen", "threads"), [
     ({"cpu.max": "250000 100000"}, None, "3"), ({"cpu.max": "250000 100000"}, "5", "5"),
     ({"cpu.max": "max 100000"}, None, None), ({}, None, None),

@@ -40,7 +40,6 @@ def test_a_restore_reads_the_log_where_the_files_have_moved(tmp_path, storage):
     assert "is missing" in run(*restore, str(tmp_path / "c"), environment=storage.environment, code=2).stderr
 
 
-@pytest.mark.slow
 def test_losing_the_log_is_said_to_bring_erased_data_back(tmp_path):
     with deployment(tmp_path, "postgres") as service:
         service.running.close()
@@ -100,7 +99,6 @@ def test_an_import_into_sqlite_after_the_move_is_not_left_behind(moved, tmp_path
     service.start()
 
 
-@pytest.mark.slow
 def test_the_claim_after_a_restore_erases_again_before_any_server_starts(tmp_path):
     with deployment(tmp_path, "postgres") as service:
         root = with_two_speakers(service)

@@ -28,14 +28,12 @@ COMPOSE = yaml.safe_load((REPOSITORY / "compose.yaml").read_text())
 UNIT = REPOSITORY / "deploy" / "quorum.service"
 
 
-@pytest.mark.slow
 def test_hadolint_finds_nothing():
     hadolint = Path(sys.executable).with_name("hadolint")
     done = subprocess.run([hadolint, REPOSITORY / "Dockerfile"], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stdout) == (0, "")
 
 
-@pytest.mark.slow
 def test_systemd_takes_the_unit(tmp_path):
     if not shutil.which("systemd-analyze"):
         pytest.skip("systemd-analyze is part of Debian's package systemd")
@@ -47,14 +45,12 @@ def test_systemd_takes_the_unit(tmp_path):
     assert own == []
 
 
-@pytest.mark.slow
 def test_the_unit_allows_gpus_and_no_other_devices():
     settings = re.findall(r"^\w+=.*", UNIT.read_text(), re.MULTILINE)
     assert {"DevicePolicy=closed", "DeviceAllow=char-nvidia* rw"} <= set(settings)
     assert not any(setting.startswith("PrivateDevices=") for setting in settings)
 
 
-@pytest.mark.slow
 def test_compose_builds_the_image_once_and_never_pulls_it():
     users = {name: service for name, service in COMPOSE["services"].items() if service["image"] == "quorum"}
     assert [name for name, service in users.items() if "build" in service] == ["server"]
@@ -62,19 +58,17 @@ def test_compose_builds_the_image_once_and_never_pulls_it():
     assert "server" in users["worker"]["depends_on"]
 
 
-@pytest.mark.slow
 def test_compose_waits_for_the_database_that_listens_on_the_network():
     assert "--host=127.0.0.1" in COMPOSE["services"]["database"]["healthcheck"]["test"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["server", "worker"])
 def test_containers_can_spill_to_disk(name):
     service = COMPOSE["services"][name]
     assert service["environment"]["TMPDIR"] == "/var/tmp" and "/var/tmp" in service["volumes"]
 
 
-@pytest.mark.slow
 def test_health_checks_bypass_a_proxy(monkeypatch):
     with LoopbackService(lambda _: Response()) as server, LoopbackService(lambda _: Response(status=502)) as proxy:
         monkeypatch.setenv("http_proxy", proxy.url)
@@ -100,7 +94,6 @@ def test_a_container_without_models_says_how_to_build_one_with_them(tmp_path, mo
     assert command in " ".join(done.stderr.split()) and "pip install" not in done.stderr
 
 
-@pytest.mark.slow
 def test_the_image_gets_its_extra_from_the_wheel_and_refuses_an_unknown_one():
     """`echo` stands in for pip."""
     install = [REPOSITORY / "packaging/install-extra.sh", "echo", "a.whl"]

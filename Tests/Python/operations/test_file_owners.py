@@ -139,7 +139,6 @@ def test_a_trial_restore_takes_nothing(storage, tmp_path):
             assert "already belong to this service" in said and "Stop" not in said
 
 
-@pytest.mark.slow
 def test_a_restored_folder_is_its_own(tmp_path):
     serve_once(tmp_path / "data", [])
     quorum("backup", "--data", str(tmp_path / "data"), "--out", str(tmp_path / "backup"))
@@ -165,7 +164,7 @@ def test_a_mark_that_cannot_be_read(tmp_path, mark):
         pass
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("hours", ["0", "5"])
 def test_strays_of_work_under_way_are_not_asked_for(tmp_path, hours):
     refused = quorum("media", "verify", "--data", str(tmp_path), "--remove-strays", hours, code=2)

@@ -71,7 +71,6 @@ def test_upgrade_note_finds_and_mends_respelled_labels(tmp_path, database):
         assert not affected()
 
 
-@pytest.mark.slow
 def test_number_that_was_erased_before_the_upgrade_is_not_reused(tmp_path, database):
     with upgraded(tmp_path, database) as lead:
         archive = zipped({"new.wav": bursts(1), "metadata.jsonl": '{"file_name": "new.wav"}'})

@@ -84,7 +84,7 @@ def test_a_request_goes_through_the_proxy_of_its_scheme(model, tmp_path, variabl
     assert model.requests[0].path == "/v1/chat/completions?a=b%20c"
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("hosts", ["*", "other, MODEL.invalid.", ".model.invalid", "*.invalid", HOST + ":{}"])
 def test_no_proxy_names_hosts_that_are_reached_directly(model, tmp_path, hosts):
     with ForwardProxy(model.url) as proxy:
@@ -92,7 +92,7 @@ def test_no_proxy_names_hosts_that_are_reached_directly(model, tmp_path, hosts):
     assert "cannot be resolved" in problem and not proxy.requests
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost"])
 def test_loopback_is_reached_directly(model, tmp_path, host):
     with ForwardProxy(model.url) as proxy:

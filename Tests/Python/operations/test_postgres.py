@@ -84,7 +84,7 @@ def seconds_to_keepalive(port: int, at: int = 2) -> float | None:
     return max(timers, default=None)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("options", "shortest", "longest"), [
     ("connect_timeout=2", 1, 10), ("connect_timeout=2&keepalives_idle=900", 800, 900)])
 def test_a_silent_host_is_given_up(tmp_path, options, shortest, longest):

@@ -142,7 +142,6 @@ def test_what_is_wrong_with_a_place_is_said(storage, tmp_path, change, complaint
         assert complaint in (tmp_path / "data.log").read_text()
 
 
-@pytest.mark.slow
 def test_the_configuration_shows_no_secret(storage, tmp_path):
     command = [quorum_binary(), "serve", "--print-config", "--media", MEDIA]
     done = subprocess.run(

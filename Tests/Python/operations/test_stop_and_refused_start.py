@@ -94,7 +94,6 @@ def test_empty_database_of_an_earlier_refusal_is_neither_served_nor_backed_up(tm
     assert backup.returncode == 2 and "is empty" in backup.stderr and not (tmp_path / "backup").exists()
 
 
-@pytest.mark.slow
 def test_refused_first_start_creates_no_folder(tmp_path):
     data = tmp_path / "data"
     with socket.create_server(("127.0.0.1", 0)) as other:
@@ -102,7 +101,6 @@ def test_refused_first_start_creates_no_folder(tmp_path):
     assert "database" in refused_start(data, "--database", f"postgresql:///quorum?host={tmp_path}")
 
 
-@pytest.mark.slow
 def test_damaged_revocation_log_is_refused_before_a_database_is_created(tmp_path):
     (tmp_path / "data/revocations").mkdir(parents=True)
     for name in ("README.txt", "00000000000001-a"):

@@ -146,7 +146,6 @@ def test_deleted_captions_and_models_stay_deleted_after_a_restore(service):
     assert not verify(service)["missing"]
 
 
-@pytest.mark.slow
 def test_an_erasures_preview_counts_the_models_that_go(service):
     root = service.project("Talks")
     plant_older_model(service, root)
@@ -220,7 +219,6 @@ def test_an_erased_users_reasons_go_and_their_decision_stays(service):
     assert reasons == ["(erased)", "The lead's own reason"]
 
 
-@pytest.mark.slow
 def test_the_upgrade_removes_the_reasons_of_users_who_were_erased_before(tmp_path, database):
     accept = """INSERT INTO accepted_problem (version, problem, summary, entries, reason, created_by, created_at)
                 SELECT MIN(v.id), 'p', 's', '{0}', '{0}', a.id, 0

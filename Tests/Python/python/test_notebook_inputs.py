@@ -101,7 +101,7 @@ def test_the_page_names_parameters_and_quotes_the_data_unchanged():
     assert "--group" not in page and "--time" not in page and "group=" in page and "label and --text" in page
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("call", "advice"), [
     (lambda: quorum_data.measure(X, Y), "pass labels as y="),
     (lambda: quorum_data.measure([["a", "b"], ["c"], ["d"]]), "name what each holds"),

@@ -38,7 +38,6 @@ def test_clean_divides_one_table_and_keeps_index_and_types():
     pd.testing.assert_frame_equal(pd.concat([train, validation, test]).sort_index(), frame)
 
 
-@pytest.mark.slow
 @each_library
 def test_clean_follows_a_split_column(make):
     train, test = quorum_data.clean(make(TRAIN | {"split": ["test", "train", "train", "test"]}))
@@ -67,7 +66,6 @@ def after_move(train, test):
     return quorum_data.clean(train, test, group="author")["train"]
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("error::UserWarning")
 def test_moved_rows_take_the_types_of_their_new_split():
     train = pd.DataFrame(DESTINATION).astype({"text": "category", "author": "category", "label": "int8"})
@@ -101,7 +99,6 @@ def test_clean_warns_if_moved_rows_do_not_fit(make):
     assert "extra" not in str(moved)
 
 
-@pytest.mark.slow
 @each_library
 def test_clean_warns_if_it_drops_an_unlabeled_row_instead_of_moving_it(make):
     test = {"text": ORIGIN["text"], "author": ORIGIN["author"]}
@@ -181,13 +178,11 @@ def test_consensus_keeps_dates(task):
         assert column(quorum_data.consensus(table).labels, "task") == [task]
 
 
-@pytest.mark.slow
 def test_consensus_keeps_class_numbers():
     votes = datasets.Dataset.from_dict(VOTES).class_encode_column("answer")
     assert column(quorum_data.consensus(votes).labels, "label") == [0, 1]
 
 
-@pytest.mark.slow
 def test_consensus_takes_weights_and_gold_by_key():
     votes = pd.DataFrame(VOTES).set_index(["item", "rater"])
     gold = pd.Series({9: True, 10: False})
@@ -196,14 +191,12 @@ def test_consensus_takes_weights_and_gold_by_key():
     assert result.workers.set_index("worker")["gold_accuracy"].to_dict() == {1: 0, 2: 0, 3: 1}
 
 
-@pytest.mark.slow
 def test_consensus_of_one_column_per_worker_uses_the_index():
     votes = pd.DataFrame({"a": [1, 2], "b": [1, None], "c": [3, 2]}, index=["y", "x"])
     labels = quorum_data.consensus(votes, worker=["a", "b", "c"]).labels
     assert labels[["task", "label", "support"]].to_numpy().tolist() == [["y", 1, 2], ["x", 2, 2]]
 
 
-@pytest.mark.slow
 def test_consensus_of_transcripts_in_a_file(tmp_path):
     (tmp_path / "votes.csv").write_text("task,worker,label\n007,a,the red car\n007,b,a red cat\n007,c,the bed cat\n")
     result = quorum_data.consensus(tmp_path / "votes.csv", "rover")

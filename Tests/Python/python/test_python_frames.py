@@ -38,7 +38,6 @@ def test_a_repeated_index_label_warns():
     assert check.drop_surplus().equals(frame.drop_duplicates())
 
 
-@pytest.mark.slow
 def test_an_index_label_of_another_split_warns():
     check = quorum_data.measure(train=pd.DataFrame(TRAIN), test=pd.DataFrame(TEST))["leakage.exact_overlap"]
     with pytest.warns(quorum_data.AmbiguousIndexWarning, match="from train would remove the wrong rows"):
@@ -53,7 +52,6 @@ def test_surplus_is_dropped_from_one_split_when_both_have_some():
     assert train.drop(check.surplus_in("train").index).equals(train.drop_duplicates())
 
 
-@pytest.mark.slow
 def test_a_frame_with_a_split_column_is_not_returned_as_one_split():
     check = duplicates(pd.DataFrame(TRAIN | {"split": ["train", "test"] * 2}))
     with pytest.raises(TypeError, match="'train' is only part of the frame"):
@@ -61,7 +59,6 @@ def test_a_frame_with_a_split_column_is_not_returned_as_one_split():
     assert check.drop_surplus().index.tolist() == [0, 1, 3]
 
 
-@pytest.mark.slow
 def test_a_dict_must_hold_splits():
     with pytest.raises(TypeError, match="pass a dict of columns as a data frame"):
         quorum_data.measure(TRAIN)
@@ -69,7 +66,6 @@ def test_a_dict_must_hold_splits():
         quorum_data.measure({"a=b": pd.DataFrame(TRAIN)})
 
 
-@pytest.mark.slow
 def test_a_role_can_name_an_index_level():
     train, test = pd.DataFrame(TRAIN, index=list("aabc")), pd.DataFrame(TEST, index=list("dc"))
     report = quorum_data.measure(train=train.rename_axis("who"), test=test.rename_axis("who"), group="who")
@@ -93,7 +89,6 @@ def test_column_names_need_not_be_strings(names):
     assert (surplus[names[1]].tolist(), surplus["split"].tolist()) == (["good"], ["data"])
 
 
-@pytest.mark.slow
 @each_library
 def test_a_split_column_divides_the_frame_and_keeps_its_name(make):
     report = quorum_data.measure(make(TRAIN | {"split": ["test", "train", "train", "test"]}), checks="leakage")
@@ -102,7 +97,6 @@ def test_a_split_column_divides_the_frame_and_keeps_its_name(make):
     assert column(rows, "split") == column(rows, "quorum_split") == ["train", "test"]
 
 
-@pytest.mark.slow
 @each_library
 def test_splits_may_differ_in_columns_and_types(make):
     train, test = make(TRAIN | {"stars": [5, 1, 5, 2]}), make({"text": TEST["text"], "stars": ["one", "five"]})
@@ -203,7 +197,6 @@ def test_a_changed_dataset_is_measured_as_it_is_now(stored, view):
     assert column(report["duplicates.exact"].surplus, "position") == frame.index[frame.duplicated()].tolist()
 
 
-@pytest.mark.slow
 def test_class_labels_that_differ_between_splits_become_names(stored):
     test = datasets.Dataset.from_dict(TEST).cast_column("label", datasets.ClassLabel(names=["good", "bad"]))
     with pytest.warns(quorum_data.QuorumWarning, match="^test: the classes of 'label' are numbered differently"):

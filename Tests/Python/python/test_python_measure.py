@@ -91,7 +91,7 @@ def test_thresholds_are_a_dict(splits):
         quorum_data.measure(splits, thresholds={"drift.columns": {"psi": 1}})
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["--help", "-1", "a, b", "a=b"])
 def test_column_names_are_not_parsed_as_options(name):
     frame = pd.DataFrame(TRAIN).rename(columns={"label": name})
@@ -99,7 +99,6 @@ def test_column_names_are_not_parsed_as_options(name):
     assert roles["label"]["column"] == roles["groups"][0]["column"] == name
 
 
-@pytest.mark.slow
 def test_a_path_may_start_with_a_dash(files, monkeypatch):
     monkeypatch.chdir(files["train"].parent)
     files["train"].rename("-train.csv")
@@ -135,7 +134,7 @@ def test_a_report_can_be_pickled_and_saved(splits, tmp_path):
         report["duplicate.exact"]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(
     ("arguments", "error", "message"),
     [

@@ -45,7 +45,6 @@ def test_the_module_is_the_command_and_has_its_version():
     assert printed == subprocess.check_output([PROGRAM, "--version"], text=True) == quorum_data.__version__ + "\n"
 
 
-@pytest.mark.slow
 def test_a_missing_program_is_explained(monkeypatch, tmp_path):
     monkeypatch.setenv("QUORUM_BIN", str(tmp_path / "quorum"))
     with pytest.raises(quorum_data.QuorumError, match="QUORUM_BIN is .* not an executable file"):

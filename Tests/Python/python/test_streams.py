@@ -15,7 +15,6 @@ def test_events_are_parsed_wherever_the_stream_is_split():
         assert list(parse_events([stream[:offset], stream[offset:]])) == [Event("jobs", {"stage": "é: x"}, "1")]
 
 
-@pytest.mark.slow
 def test_a_truncated_download_is_an_error():
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self):

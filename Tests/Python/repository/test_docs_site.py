@@ -67,13 +67,11 @@ def test_every_check_has_a_page_without_names_from_the_code(built):
     assert "psi_warn 0.1 population stability index" in text_of(built / "reference/checks/all/drift.columns.html")
 
 
-@pytest.mark.slow
 def test_fields_have_types_and_meanings(built):
     assert "gold.rate number The fraction of served tasks that are gold." in text_of(built / "api/objects.html")
     assert "gold.rate? number or null The fraction of served tasks" in text_of(built / "api/projects.html")
 
 
-@pytest.mark.slow
 def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(REPOSITORY / "scripts")
     from docs_site.fields import Meanings
@@ -89,7 +87,6 @@ def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
         Reference(Document({}, {"Box": box}), Meanings(SwiftSource(tmp_path))).generate({})
 
 
-@pytest.mark.slow
 def test_the_sample_files_can_be_downloaded(built):
     assert 'href="../../examples.zip"' in (built / "repository/examples/index.html").read_text()
     with zipfile.ZipFile(built / "examples.zip") as archive:

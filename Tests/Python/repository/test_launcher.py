@@ -74,7 +74,6 @@ def test_a_chosen_python_is_kept(installed):
     assert launch(installed / "bin/quorum", installed, QUORUM_PYTHON="/chosen") == (Path("/chosen"), False)
 
 
-@pytest.mark.slow
 def test_links_lead_to_the_installation(moved, tmp_path):
     (tmp_path / "cache").mkdir()
     (moved / "bin/quorum").symlink_to((moved / "bin/quorum").rename(tmp_path / "cache/quorum"))
@@ -101,7 +100,6 @@ def test_another_layout_is_left_to_python(wheel, tmp_path):
     assert launch(tmp_path / "bin/quorum", tmp_path, PYTHONPATH=str(tmp_path)) == (Path(sys.executable), True)
 
 
-@pytest.mark.slow
 def test_a_copy_says_what_to_do(installed, tmp_path):
     done = subprocess.run(shutil.copy(installed / "bin/quorum", tmp_path), capture_output=True, text=True, check=False)
     assert done.returncode == 127 and "use a link" in done.stderr

@@ -98,7 +98,6 @@ def test_numbers_follow_their_distribution(table, column, cdf):
     assert stats.kstest(table[column], cdf).pvalue > SIGNIFICANCE
 
 
-@pytest.mark.slow
 def test_discrete_values_follow_their_weights(table):
     assert fits(table["die"], dict.fromkeys(range(1, 7), 1))
     assert fits(table["rank"], {rank: rank**-2 for rank in range(1, 6)})
@@ -109,13 +108,11 @@ def test_discrete_values_follow_their_weights(table):
     assert table["price"].round(2).equals(table["price"])
 
 
-@pytest.mark.slow
 def test_times_are_uniform(table):
     first, last = pd.Timestamp("1960-01-01"), pd.Timestamp("2024-02-29T12:00:00")
     assert stats.kstest((pd.to_datetime(table["at"]) - first) / (last - first), "uniform").pvalue > SIGNIFICANCE
 
 
-@pytest.mark.slow
 def test_strings_follow_their_pattern_and_vocabulary(table):
     assert table["code"].str.fullmatch(r"[A-Z][a-z]-\d\d#é").all()
     assert table["code"].nunique() > 9000
@@ -127,7 +124,6 @@ def test_strings_follow_their_pattern_and_vocabulary(table):
     assert stats.linregress(np.log(np.arange(1, 51)), np.log(counts.iloc[:50])).slope == pytest.approx(-1, abs=0.05)
 
 
-@pytest.mark.slow
 def test_columns_are_correlated_as_stated_and_otherwise_independent(table):
     names = ["uniform", "normal", "truncated", "lognormal", "exponential"]
     scores = pd.DataFrame(stats.norm.ppf(table[names].rank() / (len(table) + 1)))
@@ -138,7 +134,6 @@ def test_columns_are_correlated_as_stated_and_otherwise_independent(table):
     assert abs(table["uniform"].autocorr()) < 0.035
 
 
-@pytest.mark.slow
 def test_cases_follow_the_given_column(table):
     assert set(table.loc[table["country"] == "no", "city"]) == {"Oslo"}
     assert fits(table.loc[table["country"] == "007", "city"], {"Bern": 3, "Chur": 1})
@@ -203,7 +198,7 @@ def test_the_truth_lists_exactly_the_equal_rows(planted, rows):
     assert stats.kstest(truth.loc[truth["split"] == "train", "row"] / 1500, "uniform").pvalue > SIGNIFICANCE
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("kind", "similarity"), [("near_duplicate", 0.9), ("near_leak", 0.85)])
 def test_near_copies_have_the_stated_similarity(planted, rows, kind, similarity):
     copies, sources = pairs(rows, read(planted, "truth"), kind)
@@ -212,7 +207,6 @@ def test_near_copies_have_the_stated_similarity(planted, rows, kind, similarity)
     assert copies["label"].equals(sources["label"])
 
 
-@pytest.mark.slow
 def test_only_leaks_share_a_group_with_train(planted, rows):
     truth = read(planted, "truth")
     others = rows.drop("train")
@@ -223,7 +217,6 @@ def test_only_leaks_share_a_group_with_train(planted, rows):
     assert (copies["text"] != sources["text"]).all()
 
 
-@pytest.mark.slow
 def test_a_near_copy_with_nothing_to_change_is_listed_as_exact(tmp_path):
     out = generated(tmp_path, "{rows: 400, columns: {id: id, x: {type: float, missing: 0.5}}, duplicates: {near: 0.8}}")
     table, truth = read(out), read(out, "truth")
@@ -306,7 +299,6 @@ def test_a_stopped_run_leaves_nothing(tmp_path):
     assert list(tmp_path.iterdir()) == [schema]
 
 
-@pytest.mark.slow
 def test_a_part_of_a_huge_dataset_needs_no_other(tmp_path):
     out = generated(tmp_path, "{rows: {train: 1e12, test: 1e7}, columns: {id: id, x: float}, leaks: {exact: 0.5}}",
                     "--parts", 50_000, "--part", 49_999, "--only", "test")
@@ -414,7 +406,7 @@ def test_awkward_frames_can_be_imitated():
 # Errors and examples
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("column", "rest", "message"), [
     ("{type: flaot}", "", "line 3: columns.x.type: unknown type 'flaot'; did you mean 'float'?"),
     ("{type: float, mising: 0.1}", "", "columns.x.mising: unknown setting 'mising'; did you mean 'missing'?"),
@@ -442,7 +434,7 @@ def test_a_bad_schema_is_refused_by_field(tmp_path, column, rest, message):
     assert list(tmp_path.iterdir()) == [schema]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("options", "message"), [
     (["--duplicates", "2"], "--duplicates: expected a number from 0 to 1"),
     (["--rows", "train=5,../up=5"], "--rows: a split cannot be called '../up'"),

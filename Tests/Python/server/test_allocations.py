@@ -53,7 +53,6 @@ def test_a_later_upload_is_reserved(team):
     assert len(project.work("ann")) == 1
 
 
-@pytest.mark.slow
 def test_a_task_opens_to_others_once_its_people_cannot_reach_the_quorum(team):
     project = Project(team, policy="2/3")
     project.add("t", 20)
@@ -163,7 +162,6 @@ def test_erasing_a_speaker_removes_their_name_from_allocations(team):
     assert project.call("GET", "activity")["people"] == []
 
 
-@pytest.mark.slow
 def test_invalid_terms_are_refused_with_their_field(team):
     project = Project(team)
     for terms, field in [

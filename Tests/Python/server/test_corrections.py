@@ -109,7 +109,6 @@ def test_a_correction_outlives_its_acceptance_but_does_not_bring_it_back(team):
     assert undo(team.rae, correction) == "open"
 
 
-@pytest.mark.slow
 def test_undo_restores_a_label_that_todays_quorum_would_not_give(team):
     project = team.project()
     by_quorum(project)

@@ -34,7 +34,6 @@ def answer_all(client, project: int, label: str) -> None:
         client.call("POST", f"/api/v1/assignments/{served['assignment']['id']}/annotation", {"answer": label})
 
 
-@pytest.mark.slow
 def test_cleaning_can_keep_the_test_split_and_names_no_path_of_the_server(site):
     check = DataCheck(site.lead, {"train [1].csv": as_csv(TRAIN), "test.csv": as_csv(TEST)})
     cleaned = check.run(keep_test=True)["outcome"]["cleaned"]
@@ -226,7 +225,7 @@ def test_a_misspelt_label_is_shown_as_the_file_has_it(site):
     site.lead.call("DELETE", check.root)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("extension", ["csv", "jsonl", "parquet"])
 def test_cleaning_unifies_labels_and_drops_empty_texts_but_not_in_a_kept_split(site, extension):
     def encode(rows) -> bytes:
@@ -317,7 +316,6 @@ def test_a_doubtful_reading_is_not_cleaned_until_it_is_confirmed(upload, tmp_pat
     assert essence(measured_with_download(check, members, tmp_path)) == essence(report)
 
 
-@pytest.mark.slow
 def test_chosen_roles_replace_those_of_an_uploaded_description(upload, tmp_path):
     rows = "".join(f"{sentence(n)},{sentence(500 + n)},{n % 2},{n % 3}\n" for n in range(60))
     members = {"qa/all.csv": f"ask,reply,good,tone\n{rows}".encode()}

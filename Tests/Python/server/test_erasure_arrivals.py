@@ -87,7 +87,6 @@ def test_a_speaker_is_erased_from_a_task_with_several_voices(service, settings):
     service.assert_erased(f"{NAME}|{WORDS}")
 
 
-@pytest.mark.slow
 def test_an_erasure_reaches_captions_that_were_uploaded_just_before(service):
     root = service.project("Hurried")
     service.call("POST", f"{root}/sources", CAPTIONS, filename="fresh.vtt")

@@ -67,7 +67,6 @@ def test_erasing_a_user_keeps_the_votes_that_were_frozen_before_the_form_grew(se
     assert not service.columns_with("Quillfeather")
 
 
-@pytest.mark.slow
 def test_the_upgrade_notes_find_a_version_whose_votes_an_earlier_release_blanked(service):
     root = service.project("Blanked", TEAM)
     service.load(root, [{"id": 1, "text": "A row"}])
@@ -140,7 +139,7 @@ def test_an_erased_transcript_takes_its_words_along_and_spares_the_others(servic
     assert suggestions(service, root) == ["Marigold"] * 5
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name, content, options", [
     ("talk.srt", talk.srt([(0, 10.2, "Nightjar sings", [])]), {"cut": "segments"}),
     ("talk.txt", "Nightjar sings", {}),
@@ -169,7 +168,7 @@ def test_a_transcript_that_the_command_imported_is_erased_through_its_upload(ser
     assert not service.columns_with("Bramblewick")
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("subject", ["annotations", "gold", "predictions"])
 def test_a_transcript_whose_words_are_answers_or_labels_goes_only_with_its_recording(service, subject):
     root, word = speech_project(service, f"Taken as {subject}"), f"Fernhollow{subject}"

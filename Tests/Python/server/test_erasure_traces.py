@@ -68,7 +68,6 @@ def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(own_ser
         assert service.sql("PRAGMA integrity_check") == [("ok",)]
 
 
-@pytest.mark.slow
 def test_the_scrub_waits_for_a_long_reader(service):
     if service.postgres:
         pytest.skip("PostgreSQL has its own vacuum")
@@ -115,7 +114,6 @@ def test_no_row_arrives_in_a_copy_after_its_erasure_or_a_restore(service):
     check()
 
 
-@pytest.mark.slow
 def test_a_retry_gets_no_erased_text_and_is_not_run_again(service):
     root, elsewhere = service.project("Retries", TEAM), service.project("Elsewhere", {"eve": "annotator"})
     service.load(root, [{"text": "Quillfeather", "group": "Ada"}, {"text": "Another", "group": "Ben"}])
@@ -150,7 +148,6 @@ def test_file_names_lose_erased_people_and_nobody_else(service):
     assert b"canada.jsonl" in exported and b'"ada.jsonl' not in exported and b"ADA" not in exported
 
 
-@pytest.mark.slow
 def test_an_upload_that_is_named_after_an_erased_user_keeps_its_tasks_but_not_the_name(service):
     root = service.project("Uploaded", {"quixwort": "annotator"})
     service.upload(root, b"One sentence. And another one.", "quixwort.txt")
@@ -160,7 +157,6 @@ def test_an_upload_that_is_named_after_an_erased_user_keeps_its_tasks_but_not_th
     assert service.call("GET", f"{root}/tasks")["tasks"]
 
 
-@pytest.mark.slow
 def test_allocations_lose_the_values_of_erased_rows_also_after_a_restore(service):
     root = service.project("Allocated", TEAM)
     service.load(root, [
@@ -188,7 +184,6 @@ def test_allocations_lose_the_values_of_erased_rows_also_after_a_restore(service
     check()
 
 
-@pytest.mark.slow
 def test_exports_name_nobody_in_the_process_list_or_the_audit_log(service):
     root = service.project("Exported", TEAM)
     service.load(root, [{"text": "hers", "group": "Ravenscroft"}])
@@ -220,7 +215,6 @@ def log_as_older_release(service: Deployment, action: str, subject: str, detail:
     service.sql(f"UPDATE audit_head SET sequence = {sequence}, hash = '{digest}'")
 
 
-@pytest.mark.slow
 def test_free_text_of_older_audit_events_is_redacted(service):
     root = service.project("Older", TEAM)
     service.load(root, [{"text": "hers", "group": "Ada"}])
@@ -235,7 +229,6 @@ def test_free_text_of_older_audit_events_is_redacted(service):
     service.assert_erased("Oakhurst|Pemberton")
 
 
-@pytest.mark.slow
 def test_a_restore_keeps_webhooks_deleted_models_disconnected_and_people_paused(service):
     people = {name: "annotator" for name in ("paused", "resumed", "careless", "untouched")}
     root = service.project("Decided", people, policy="2/2", gold={"rate": 1, "min_accuracy": 1, "min_answers": 1})

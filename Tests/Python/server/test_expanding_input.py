@@ -37,7 +37,7 @@ def test_large_ordinary_markdown_is_rendered(crew):
     assert (first.count("<td"), second.count("<li>")) == (9000, 3000)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("paths", "questions", "message"), [(200, 1, "more than 10000 labels"), (70, 9, "4 MB")])
 def test_deep_trees_are_refused(crew, paths, questions, message):
     tree = {"kind": "classification", "match": "path", "labels": [f"{n}/" + "x/" * 139 + "y" for n in range(paths)]}

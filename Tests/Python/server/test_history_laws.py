@@ -27,7 +27,7 @@ def test_a_span_task_may_wait_if_other_answers_came_before_its_quorum():
     check_open_task([A, B, C, A], max_answers=5)
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("answers", "max_answers"), [
     ([A, A], 5), ([A, B, A], 5), ([A, A, B, C], 5), ([A, B, A, C], 5), ([A, B, C, A], 4),
 ], ids=["a quorum", "one other", "others afterwards", "one other before", "no answers left"])
@@ -36,7 +36,6 @@ def test_a_span_task_that_is_wrongly_open_is_caught(answers, max_answers):
         check_open_task(answers, max_answers)
 
 
-@pytest.mark.slow
 def test_empty_sets_may_wait_only_if_a_quorum_chose_labels_before():
     cat, dog = '["cat"]', '["dog"]'
     check_open_task([cat, dog, "[]", "[]"], 5, "multilabel")
@@ -54,12 +53,11 @@ CAT = {"label": "cat"}
 ERASED, KEPT = (CAT | {"remark": comment_by(user)} for user in (1, 2))
 
 
-@pytest.mark.slow
 def test_an_export_may_lose_the_comment_of_an_erased_user():
     exports.check_example(exported_row(ERASED, KEPT), exported_row(CAT, KEPT), erased_users={1})
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("earlier", "later"), [
     ({"answers": ["cat", "cat"]}, {"answers": ["{}", "cat"]}),
     ({"answers": [4, 4]}, {"answers": [None, 4]}),
@@ -72,7 +70,6 @@ def test_any_other_result_of_erasing_a_user_is_caught(earlier, later):
         exports.check_example(earlier, later, erased_users={1})
 
 
-@pytest.mark.slow
 def test_a_bound_that_overlooks_drawn_tasks_without_a_label_is_caught():
     offer = {"sample_size": 315, "project_tasks": 1600, "tasks": 1285, "budget": 0.02, "risk": 0.025, "max_errors": 31}
     samples.check_bound(offer, errors=1, population=1600)

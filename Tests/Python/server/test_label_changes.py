@@ -90,7 +90,6 @@ def test_label_sets_and_spans_are_merged_without_duplicates(site):
     assert [json.loads(label) for label in spans.outcomes().values()] == [marked("cat")] * 2
 
 
-@pytest.mark.slow
 def test_a_settled_task_stays_settled_under_a_stricter_quorum(site):
     project = Project.create(site, "Stricter", ANIMALS)
     project.add_answers(one=["kitten", "kitten"])

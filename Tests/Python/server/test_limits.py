@@ -49,7 +49,6 @@ def test_free_form_json_is_parsed_strictly(site, value):
         site.lead.call("POST", PREFERENCES, f'{{"preferences": {{"a": {value}}}}}'.encode())
 
 
-@pytest.mark.slow
 def test_a_deeper_stored_preference_is_returned_as_text(site):
     site.lead.call("POST", PREFERENCES, {"preferences": {"old": 1, "other": 2}})
     text = json.dumps(nested(500))

@@ -53,7 +53,6 @@ def test_a_stored_failure_is_read_in_any_language_and_its_file_name_stays_as_it_
     assert source["failure"] == "As an earlier release {0} stored it."
 
 
-@pytest.mark.slow
 def test_erasure_finds_a_name_that_is_escaped_in_a_stored_message(site):
     root, name = site.project("Escaped"), 'Jo "Jay" Marsh'
     site.load(root, [{"text": "hers", "group": name}, {"text": "another", "group": "other"}], "escaped.jsonl")

@@ -80,7 +80,6 @@ def test_a_browser_asks_for_the_password_of_the_proxy_once(site, project, new_pa
         page.close()
 
 
-@pytest.mark.slow
 def test_the_client_sends_its_token_beside_the_password_of_the_proxy(site, project, speech_file):
     with running_nginx(site.base, has_password=True) as proxy:
         lead = Client(proxy, basic_auth=BASIC_AUTH).log_in("lead", PASSWORD)
@@ -97,7 +96,7 @@ def test_the_client_sends_its_token_beside_the_password_of_the_proxy(site, proje
                 Client(proxy, lead.token, basic_auth=basic_auth).projects()
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("headers", "status"), [
     ({"Authorization": "Basic YTpi", "X-Quorum-Request": "1"}, 204),
     ({"Authorization": "Negotiate YTpi", "X-Quorum-Request": "1"}, 204),

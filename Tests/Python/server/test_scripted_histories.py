@@ -126,7 +126,6 @@ def test_a_task_is_served_after_an_answer_was_sent_back_during_its_follow_up(his
     finish(history)
 
 
-@pytest.mark.slow
 def test_a_held_answer_is_accepted_after_an_original_question_was_restored(history):
     growth.change_question(history, SIZE)
     vote(history, {"label": "cat", "size": 1})
@@ -137,7 +136,6 @@ def test_a_held_answer_is_accepted_after_an_original_question_was_restored(histo
     history.must(author, "submit_answer", {"answer": '{"label": "cat"}'}, assignment=assignment)
 
 
-@pytest.mark.slow
 def test_a_reader_casts_no_blind_vote_after_a_question_was_added(history):
     reader = team(history, "reviewer")[0]
     vote(history, "cat", "cat")
@@ -148,7 +146,6 @@ def test_a_reader_casts_no_blind_vote_after_a_question_was_added(history):
     labeling.answer_next_task(history, reader)
 
 
-@pytest.mark.slow
 def test_a_reviewer_who_changes_a_follow_up_is_not_blind(history):
     reviewer = team(history, "reviewer")[0]
     vote(history, "cat")

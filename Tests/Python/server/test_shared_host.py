@@ -66,7 +66,6 @@ def test_logging_out_leaves_the_other_server_alone(site, neighbour):
     assert not client.session.cookies
 
 
-@pytest.mark.slow
 def test_the_documented_cookie_is_enough(site):
     client = CookieClient()
     client.log_in(site.base)

@@ -77,7 +77,6 @@ def test_case_can_be_matched(crew):
     assert detail(crew, task)["consensus"]["label"] == "Marc will mark it"
 
 
-@pytest.mark.slow
 def test_answers_stay_and_undo_restores_the_label_unless_it_was_corrected_since(crew):
     project, [first, second] = transcribed(crew, "a sell it on bowl", "sell it on again")
     before = detail(crew, first)
@@ -154,7 +153,6 @@ def test_new_spelling_outlasts_its_authors_and_the_undoing_of_an_earlier_correct
     assert detail(crew, other["task"]["id"])["consensus"]["label"] == "celadon cup"
 
 
-@pytest.mark.slow
 def test_private_tasks_and_a_models_labels_are_left_and_counted(crew):
     project, tasks = transcribed(crew, "sell it on", "something else")
     [last] = {task["id"] for task in project.tasks()} - set(tasks)

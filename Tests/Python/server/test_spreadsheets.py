@@ -64,14 +64,13 @@ def test_a_workbook_reads_decimal_commas(site):
     assert [row[1:3] for row in worksheet(team).values][1:] == [(0.5, 1250), (1234.75, 3)]
 
 
-@pytest.mark.slow
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("count", [0, 1100])
 def test_a_workbook_has_every_row(site, count):
     rows = list(worksheet(Team(site, [], count)).values)[1:]
     assert [row[2] for row in rows] == [f"Text {number}" for number in range(count)]
 
 
-@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_models_labels_are_marked_until_they_are_corrected_erased_or_undone(site_on_each_database):
     team = Team(site_on_each_database, ["ann"], 0)

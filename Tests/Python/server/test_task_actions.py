@@ -172,7 +172,6 @@ def test_an_undo_leaves_a_task_that_was_decided_again(crew):
     assert standing(project) == [("discarded", None), ("open", None)]
 
 
-@pytest.mark.slow
 def test_the_single_call_discards_an_open_task_and_ends_its_leases(crew):
     project = crew.texts(1)
     held = project.take("ann")
@@ -262,7 +261,6 @@ def test_a_large_action_goes_on_after_its_request_and_can_be_stopped(crew):
     assert project.call("lead", "GET", "/counts")["tasks"]["open"] == 2100
 
 
-@pytest.mark.slow
 def test_tasks_that_were_acted_on_can_be_erased(crew):
     project, _ = with_votes(crew, "cc", "")
     project.skip("ann", project.take("ann"))
@@ -291,7 +289,6 @@ def test_bad_requests_are_explained(crew):
         undo(project, act(other, "discard"))
 
 
-@pytest.mark.slow
 def test_undoing_a_correction_does_not_restore_a_label_whose_vote_was_set_aside_meanwhile(crew):
     project = crew.texts(1, policy="2/3")
     for name in ("ann", "bob"):

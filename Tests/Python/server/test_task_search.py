@@ -84,7 +84,6 @@ def test_tasks_are_found_by_number_source_person_and_flag(tasks):
     assert len(tasks.items(flagged=False)) == 6
 
 
-@pytest.mark.slow
 def test_counts_cover_every_state_of_the_matches(tasks):
     counts = tasks.get("/counts", group="lee", state="open")["counts"]
     assert counts == {"settled": 1, "contested": 1, "open": 0, "discarded": 0}
@@ -141,7 +140,6 @@ def test_huge_numbers_and_column_names_are_imported(service):
     assert tasks.items(**column("code", equals="[12e456789]")) == "a"
 
 
-@pytest.mark.slow
 def test_bad_filters_are_explained(tasks):
     for query, message in [
         ({"since": "yesterday"}, "must be a date or time"),
@@ -221,7 +219,6 @@ def look_up(tasks: Tasks, text: str, query: str = "") -> list[dict]:
     return tasks.client.call("POST", f"{tasks.root}/lookups/text?{query}", {"text": text})["matches"]
 
 
-@pytest.mark.slow
 def test_a_filtered_version_keeps_the_splits_and_the_history_of_the_full_ones(service):
     tasks = create(service.lead, "frozen", policy="1/1")
 
@@ -247,7 +244,6 @@ def test_a_filtered_version_keeps_the_splits_and_the_history_of_the_full_ones(se
         freeze(filter={"label": "spam"})
 
 
-@pytest.mark.slow
 def test_erasing_a_speaker_removes_their_name_from_a_filter(service):
     tasks = create_messages(service.lead, "erased")
     service.lead.call("POST", f"{tasks.root}/versions", {"filter": {"group": "kim"}})

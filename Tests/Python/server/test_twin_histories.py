@@ -150,7 +150,6 @@ def test_random_calls_show_nothing_but_whether_the_task_is_available(twins_of, r
         return
 
 
-@pytest.mark.slow
 def test_a_withdrawal_that_leaves_no_slot_shows_nothing_or_ends_blindness(twins_of):
     twins = twins_of("2/3", 1)
     same(twins, "submit_answer fox", "colleague answers", *AFTER_EVERY_ACTION)
@@ -171,7 +170,6 @@ def test_a_reviewer_can_tell_so_their_changed_vote_is_not_blind(twins_of, change
     assert [(twin.vote.answer, twin.vote.knew_others) for twin in twins] == [("dog", 1)] * len(twins)
 
 
-@pytest.mark.slow
 def test_the_card_counts_a_vote_that_is_not_blind(twins_of):
     twin = twins_of("2/3", 1, role="reviewer")[1]
     same([twin], "submit_answer cat", "correct_answer dog")

@@ -43,7 +43,6 @@ def test_tuspy_uploads_a_recording_with_checksums(site, project):
     assert "tüs.wav" in refusal.value.response_content.decode()
 
 
-@pytest.mark.slow
 def test_what_was_given_up_is_gone(site, project):
     uploader = client(site.lead, project).uploader(
         file_stream=io.BytesIO(b"x" * 100), chunk_size=10, metadata={"filename": "a.txt"})
