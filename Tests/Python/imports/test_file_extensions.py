@@ -47,8 +47,7 @@ def results_by_extension(tmp_path, rows, run) -> dict[str, dict]:
 
 
 def findings(data) -> list:
-    checks = quick_or_whole(["--checks", "duplicates.exact"], [])
-    report = json.loads(quorum("measure", data, "--json", "-", *checks).stdout)
+    report = json.loads(quorum("measure", data, "--json", "-", *quick_or_whole(["--checks", "duplicates"], [])).stdout)
     return [(check["id"], check["verdict"], check["summary"]) for check in report["checks"]]
 
 

@@ -9,8 +9,6 @@ from support.measure import measure, run
 from support.subset_folders import CHECKS, shop_frames, write_doubtful, write_edited_shops, write_shops
 
 FEW = ["--checks", CHECKS]
-# This takes one round of its own for each subset, where the search for leaks takes a dozen.
-DUPLICATES = ["--checks", "duplicates.exact"]
 SHOPS = ["bakery", "florist", "grocer"]
 
 
@@ -49,7 +47,7 @@ def test_renames_joins_and_the_settings_of_each_subset_apply(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("subset", ["grocer", "*er*"])
 def test_subsets_are_chosen_by_name_or_glob(tmp_path, subset):
-    arguments = [write_shops(tmp_path / "shops"), *DUPLICATES, "--subset", subset]
+    arguments = [write_shops(tmp_path / "shops"), "--checks", "duplicates.exact", "--subset", subset]
     report = Job(tmp_path / "job").start(*arguments).finish().report()
     assert_same_report(report, measure(*arguments))
     assert list(report.get("subsets", [])) == ([] if subset == "grocer" else ["bakery", "grocer"])
@@ -58,8 +56,8 @@ def test_subsets_are_chosen_by_name_or_glob(tmp_path, subset):
 @pytest.mark.slow
 def test_a_doubtful_reading_has_its_proposal_and_example(tmp_path):
     folder = write_doubtful(tmp_path / "desk")
-    report = Job(tmp_path / "job").start(folder, *DUPLICATES).finish().report()
-    assert_same_report(report, measure(folder, *DUPLICATES))
+    report = Job(tmp_path / "job").start(folder, *FEW).finish().report()
+    assert_same_report(report, measure(folder, *FEW))
     assert report["doubts"] and report["example"]["file"] == "train.csv"
 
 
@@ -69,7 +67,7 @@ def test_the_job_goes_on_after_a_subset_that_cannot_be_read(tmp_path):
     (shops / "bakery/test.csv").write_text("")
     for split, rows in shop_frames()["florist"].items():
         rows.rename(columns={"label": "topic"}).to_csv(shops / f"florist/{split}.csv", index=False)
-    arguments = [shops / "{subset}/{split}.csv", "--label", "label", *DUPLICATES]
+    arguments = [shops / "{subset}/{split}.csv", "--label", "label", *FEW]
     job = Job(tmp_path / "job").start(*arguments).finish()
     mapreduce("report", "--plan", job.plan, "--json", tmp_path / "job.json", expect=(2,))
     run(*arguments, "--json", tmp_path / "plain.json", expect=(2,))
@@ -92,8 +90,7 @@ def test_an_engine_names_the_subset_of_its_parts(tmp_path):
     settings = tmp_path / "quorum.yaml"
     settings.write_text("subsets: {bakery: {rows: {min: 55}}}\n")
     splits = [f"{shop}/{split}" for shop in SHOPS for split in ("train", "test")]
-    options = ["--settings", settings, "--checks", "duplicates.exact,rules"]
-    job = Job(tmp_path / "job").start(*(f"--parts={split}=1" for split in splits), *options)
+    job = Job(tmp_path / "job").start(*(f"--parts={split}=1" for split in splits), "--settings", settings, *FEW)
     inputs = [f"--input={shops}/{split}.csv" for split in splits]
     direct = json.loads(mapreduce("report", "--plan", job.plan, *inputs, "--json", "-", expect=(1,)).stdout)
     assert "pass every part" in mapreduce("report", "--plan", job.plan, *inputs[:2], expect=(2,)).stderr
@@ -101,7 +98,7 @@ def test_an_engine_names_the_subset_of_its_parts(tmp_path):
         job.inputs = [shops / job.header["subset"] / f"{split}.csv" for split in ("train", "test")]
         mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
     assert_same_report(job.report(), direct)
-    assert [own["verdict"] for own in direct["subsets"].values()] == ["fail", "warn", "pass"]
+    assert [own["verdict"] for own in direct["subsets"].values()] == ["fail", "warn", "fail"]
 
     one = Job(tmp_path / "one").start("--parts=train=1", "--subset", "bakery", "--settings", settings, "--checks=rules")
     assert "55" in mapreduce("report", "--plan", one.plan, inputs[0], expect=(1,)).stdout
@@ -109,7 +106,7 @@ def test_an_engine_names_the_subset_of_its_parts(tmp_path):
 
 @pytest.mark.slow
 def test_the_records_of_an_earlier_subset_do_not_stand_in_for_lost_ones(tmp_path):
-    job = Job(tmp_path / "job").start(write_shops(tmp_path / "shops"), *DUPLICATES)
+    job = Job(tmp_path / "job").start(write_shops(tmp_path / "shops"), "--checks", "duplicates.exact")
     while (job.header["subset"], job.header["step"]) != ("florist", "reduce"):
         mapreduce("merge", "--plan", job.plan, "--out", job.plan, *job.run_tasks())
     for header in job.rounds:

@@ -37,17 +37,13 @@ def filenames(service: Deployment, root: str) -> set[str]:
 
 
 def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(own_service):
-    """Deleting most rows makes SQLite move cells, and the padding makes its scrub take several steps.
-
-    PostgreSQL has no scrub, and only needs enough rows for several batches.
-    """
+    """Deleting most rows makes SQLite move cells, and the padding makes the scrub take several steps."""
     service = own_service
-    padding, count = ("", 1600) if service.postgres else ("padding " * 1000, 6000)
     root, busy = service.project("Pages"), service.project("Busy", TEAM)
-    service.load(busy, [{"id": n, "text": f"{n} {padding}"} for n in range(quick_or_whole(600, 6000))])
+    service.load(busy, [{"id": n, "text": f"{n} {'padding ' * 1000}"} for n in range(quick_or_whole(600, 6000))])
     service.load(root, [
         {"id": n, "text": f"Nettlecombe row {n}" + "." * (n * 37 % 60), "group": "Ada"} if n % 4 else
-        {"id": n, "text": f"plain row {n}" + "." * (n * 37 % 60), "group": f"g{n % 50}"} for n in range(count)])
+        {"id": n, "text": f"plain row {n}" + "." * (n * 37 % 60), "group": f"g{n % 50}"} for n in range(6000)])
     stop, answered = threading.Event(), []
 
     def work() -> None:
@@ -62,7 +58,7 @@ def test_erased_texts_leave_the_unused_space_of_pages_while_others_write(own_ser
         stop.set()
         worker.join()
     service.assert_erased("Nettlecombe")
-    assert service.call("GET", f"{root}/counts")["tasks"]["open"] == count // 4
+    assert service.call("GET", f"{root}/counts")["tasks"]["open"] == 1500
     assert service.call("GET", f"{busy}/counts")["tasks"]["settled"] == len(answered) > 0
     if not service.postgres:
         assert service.sql("PRAGMA integrity_check") == [("ok",)]
