@@ -4,6 +4,9 @@ internal import MapReduce
 internal import TableIO
 
 extension Dataset {
+    /// The derived column in which `locatingRecordings` keeps each path as the data gives it.
+    fileprivate static let listedPathColumn = "\0listed path"
+
     /// A copy with absolute recording paths, stored as binary so that normalisation does not fold their case.
     ///
     /// Paths are relative to the file that lists them, so the same path in two splits can refer to different
@@ -16,7 +19,7 @@ extension Dataset {
                     Column(
                         name: audio, storage: .binary(UTF8Column(paths.map { $0 ?? "" })),
                         validity: paths.map { $0 != nil })
-                }
+                }.deriving([split.listedPaths(in: audio)])
             }, votes: votes, roles: roles, reference: reference, source: source, comparisonNote: comparisonNote,
             bookkeeping: bookkeeping, leftOut: leftOut)
         located.account = account
@@ -70,7 +73,26 @@ extension PartitionedData {
     }
 }
 
+extension MeasuredData {
+    /// A hash of each row of the first split, which does not depend on where the recordings lie.
+    var portableRowHashes: [UInt64] {
+        let split = splits[0]
+        let isLocated = split.table[Dataset.listedPathColumn] != nil
+        let names = split.columnNames.map { isLocated && $0 == roles.audio?.column ? Dataset.listedPathColumn : $0 }
+        return CanonicalOrder.hashes([split.table], by: names)[0]
+    }
+}
+
 extension Dataset.Split {
+    /// The paths as their file has them or, if the split is a folder of recordings, relative to that folder.
+    fileprivate func listedPaths(in audio: String) -> Column {
+        let folder = path.map { $0.hasSuffix("/") ? $0 : $0 + "/" } ?? ""
+        let cells = original(audio).flatMap { $0.isUTF8 ? $0 : nil }
+        let paths = (0..<rowCount).map { String((cells?.text($0) ?? "").trimmingPrefix(folder)) }
+        return Column(
+            name: Dataset.listedPathColumn, storage: .binary(UTF8Column(paths)), validity: paths.map { !$0.isEmpty })
+    }
+
     /// - Parameter column: Builds the new column from each row's absolute recording path, if it has one.
     fileprivate func replacing(_ audio: String, _ workingDirectory: String, _ column: ([String?]) -> Column) -> Self {
         guard table[audio]?.isUTF8 == true else { return self }

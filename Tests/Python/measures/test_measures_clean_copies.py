@@ -1,9 +1,11 @@
 """Clean copies that `quorum clean` makes of recordings, and that are measured again."""
 
 import os
+import shutil
 import tarfile
 
 import pandas
+import pytest
 
 from support.layouts import TEST, TRAIN, inputs, put
 from support.measure import measure, run_clean, values
@@ -65,3 +67,22 @@ def test_a_clean_copy_of_an_archive_is_refused(tmp_path):
         archive.add(SOUNDS / "vm-intro.wav", "a.wav")
     result = run_clean(tmp_path, "--out", tmp_path / "clean", expect=(2,))
     assert "train.tar" in result.stderr and "unpack" in result.stderr and not (tmp_path / "clean").exists()
+
+
+@pytest.mark.parametrize("has_list", [True, False], ids=["listed", "alone"])
+def test_recordings_are_divided_alike_wherever_they_lie(tmp_path, monkeypatch, has_list):
+    names = [f"{['no', 'yes'][row % 2]}/{row}.wav" for row in range(20)]
+    for name, path in zip(names, sorted(SOUNDS.glob("vm-*.wav")), strict=False):
+        (tmp_path / "data" / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(path, tmp_path / "data" / name)
+    if has_list:
+        put(pandas.DataFrame({"file_name": names, "label": ["no", "yes"] * 10}), tmp_path / "data" / "metadata.csv")
+
+    def division(data, out):
+        made = clean(data, tmp_path / out)
+        return {split: sorted(map(os.path.basename, made[split]["file_name"])) for split in ("validation", "test")}
+
+    first = division(tmp_path / "data", "first")
+    (tmp_path / "data").rename(tmp_path / "moved")
+    monkeypatch.chdir(tmp_path / "first")
+    assert division("../moved", "second") == first

@@ -27,7 +27,7 @@ extension Cleaning {
     }
 
     private func groups(in part: KeyedPart) -> KeyTable<Group> {
-        let hashes = rules.divides ? CanonicalOrder.hashes([part.data.splits[0].table])[0] : nil
+        let hashes = rules.divides ? part.data.portableRowHashes : nil
         let strata = rules.strata.codes(part.data)
         let spellings = rules.copyRule.spellings(in: part.data)
         var groups = KeyTable<Group>(capacity: part.rowCount)
