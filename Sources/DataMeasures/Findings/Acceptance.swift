@@ -68,7 +68,7 @@ struct Acceptance: Codable, Equatable, Sendable {
     private func standing(at found: Finding.Size, on day: String) -> Standing {
         if let until, until < day { return .expired(self) }
         guard let size else { return .accepted(self) }
-        // A percentage cannot limit a size that is no number of rows.
+        // A percentage cannot limit a score.
         let limit = size.isPercentage ? found.total.map { size.value * Double($0) / 100 } : size.value
         return limit.map { found.value <= $0 } == true ? .accepted(self) : .outgrown(self)
     }

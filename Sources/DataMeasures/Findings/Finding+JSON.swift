@@ -35,6 +35,8 @@ extension Finding {
             size: Size(size, unit: unit, total: value["of_rows"]?.intValue), statement: "")
         if case .object(let members)? = value["values"] { values = members }
         // Files from before 2.0.0 give the number of values with spelling variants as a number of rows.
-        if check == Findings.spellingCheck, kind == "variant" { self.size = Size(size, unit: Size.valuesUnit) }
+        if check == Findings.spellingCheck, kind == "variant" {
+            self.size = Size(size, unit: Size.valuesUnit, total: self.size.total)
+        }
     }
 }

@@ -15,7 +15,7 @@ struct Finding: Codable, Equatable, Sendable {
 
         var value: Double
         let unit: String
-        /// For a number of rows, how many they were counted among.
+        /// For a count, the number of rows that were searched. A score has none.
         var total: Int?
 
         init(_ value: Double, unit: String, total: Int? = nil) {
@@ -155,12 +155,14 @@ extension Verdict {
 
 /// Splits are indices into `DatasetOutline.tables`.
 extension MeasurementContext {
+    var rowsOfAllSplits: Int { outline.splits.reduce(0) { $0 + $1.rowCount } }
+
     /// A finding about rows of the first of the splits or, without any, of all.
     func finding(
         _ verdict: Verdict, rows: Int, in splits: [Int] = [], column: String? = nil, kind: String? = nil,
         statement: Message, advice: Message? = nil
     ) -> Finding {
-        let total = splits.first.map { outline.tables[$0].rowCount } ?? outline.splits.reduce(0) { $0 + $1.rowCount }
+        let total = splits.first.map { outline.tables[$0].rowCount } ?? rowsOfAllSplits
         return finding(
             verdict, Finding.Size(rows: rows, of: total), in: splits, column: column, kind: kind, statement: statement,
             advice: advice)

@@ -266,19 +266,24 @@ def test_a_column_that_crosses_the_threshold_by_chance_is_not_new_but_a_leak_is(
 
 
 def test_spelling_variants_are_counted_in_values_also_in_an_older_baseline(tmp_path):
-    def towns(name, *variants):
-        cells = ["Ash", "Elm", "Oak", "Fir", "Yew"] * 40 + [*variants] * 10
+    def towns(name, *variants, each=40):
+        cells = ["Ash", "Elm", "Oak", "Fir", "Yew"] * each + [*variants] * 10
         return write(pandas.DataFrame({"town": cells, "fee": range(len(cells))}), tmp_path / f"{name}.csv")
 
     options, path = ("--checks", "integrity.values"), tmp_path / "baseline.json"
     data = towns("data", "ash", "ELM")
     [check] = measure(data, *options, "--write-baseline", path)["checks"]
     [finding] = check["findings"]
-    assert [finding[key] for key in ("kind", "size", "unit", "of_rows")] == ["variant", 2, "values", None]
+    assert [finding[key] for key in ("kind", "size", "unit", "of_rows")] == ["variant", 2, "values", 220]
 
     recorded = json.loads(path.read_text())
-    recorded["checks"][0]["findings"][0] |= {"unit": "rows", "of_rows": 220}
+    recorded["checks"][0]["findings"][0]["unit"] = "rows"
     path.write_text(json.dumps(recorded))
     gate = (*options, "--compare", path, "--fail-on", "integrity:new")
     run(data, *gate, expect=(0,))
-    assert "values: 2 before, 4 now" in run(towns("more", "ash", "ELM", "oak", "FIR"), *gate, expect=(1,)).stderr
+    # Twice as many rows may well have one more such value.
+    run(towns("longer", "ash", "ELM", "oak", each=80), *gate, expect=(0,))
+
+    more = pandas.read_csv(data)
+    more.loc[:39, "town"] = [spelling(f"Town {name}") for name in "ABCDEFGHIJKLMNOPQRST" for spelling in (str, str.lower)]
+    assert "values: 2 before, 22 now" in run(write(more, tmp_path / "more.csv"), *gate, expect=(1,)).stderr

@@ -2,7 +2,7 @@ internal import Foundation
 
 /// The size of a finding within the new rows of a version, by which a history follows it.
 struct NewRowsSize {
-    /// A share of `rows` or, for a finding that counts no rows, its own size.
+    /// A share of `rows` or, for a finding that counts nothing, its own size.
     let value: Double
     let rows: Int?
 
@@ -10,7 +10,7 @@ struct NewRowsSize {
     ///   - earlier: The size in the version before.
     ///   - appendedRows: Nil unless rows were appended to that version.
     init(_ size: Finding.Size, since earlier: Finding.Size? = nil, appendedRows: Int? = nil) {
-        rows = size.isInRows ? size.total.map { max(1, appendedRows ?? $0) } : nil
+        rows = size.total.map { max(1, appendedRows ?? $0) }
         let added = size.value - (appendedRows == nil ? 0 : earlier?.value ?? 0)
         let exact = rows.map { min(1, max(0, added / Double($0))) } ?? size.value
         value = Double(String(format: "%.3g", exact))!
@@ -19,7 +19,7 @@ struct NewRowsSize {
 
 extension Finding {
     /// Whether a history keeps its size. Most other findings are the small differences of every column between splits.
-    var isRemembered: Bool { verdict > .pass || size.isInRows }
+    var isRemembered: Bool { verdict > .pass || size.total != nil }
 
     /// What a history calls the finding.
     func key(in check: String) -> String {

@@ -101,10 +101,10 @@ struct ColumnAnomalies: Sendable {
         }
         let oneSpelling: Message = "Use one spelling for each value in '\(name)'."
         if let first = variants.listed.first {
+            let size = Finding.Size(Double(variants.count), unit: Finding.Size.valuesUnit, total: data.rowsOfAllSplits)
             findings.append(
                 data.finding(
-                    verdict, Finding.Size(Double(variants.count), unit: Finding.Size.valuesUnit), column: name,
-                    kind: "variant",
+                    verdict, size, column: name, kind: "variant",
                     statement:
                         "'\(name)' has \(count: variants.count) value\(plural: variants.count) spelled several ways, "
                         + "such as \(subjects: first.spellings.prefix(3).map(\.value))",
