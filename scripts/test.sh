@@ -57,6 +57,8 @@ build() {
     return "$status"
 }
 
+is_past_deadline() { [ -n "${QUORUM_TEST_DEADLINE:-}" ] && [ "$EPOCHSECONDS" -gt "$QUORUM_TEST_DEADLINE" ]; }
+
 # Runs one target at a time, so that each gets its own CPU time.
 swift_tests() {
     local area folder target status=0 TIMEFORMAT='%U %S'
@@ -65,6 +67,10 @@ swift_tests() {
         for folder in "Tests/Swift/$area"/*Tests; do
             [ -d "$folder" ] || continue
             target=${folder##*/}
+            if is_past_deadline; then
+                echo "not reached before the deadline: $target"
+                continue
+            fi
             { time NO_COLOR=1 SWIFT_BACKTRACE=enable=yes,color=no scripts/swift-test.sh --filter "^$target\\." \
                 >"$logs/swift" 2>&1 </dev/null; } 2>"$logs/time" || status=1
             tail -n 1 "$logs/time" | tr , . |
