@@ -151,6 +151,7 @@ def by_appearance(votes):
     return votes.assign(**{column: votes[column].map(names[column]) for column in COLUMNS[1:]})
 
 
+@pytest.mark.slow_variants
 def test_mace_equals_crowd_kit(few_votes, tmp_path):
     votes = few_votes
     if len(votes) > 1000:

@@ -64,11 +64,13 @@ def test_each_character_gets_what_most_people_wrote(tmp_path, method):
     assert report["settled"] == len(UNSPACED)
 
 
+@pytest.mark.slow
 def test_a_project_settles_them_without_inventing_spaces(unspaced_tasks):
     labels = {said: (task["consensus"] or {}).get("label") for said, task in unspaced_tasks.items()}
     assert labels == {said: said for said in UNSPACED}
 
 
+@pytest.mark.slow
 def test_spaces_beside_characters_are_no_disagreement(site):
     answers = {"mixed": ["我用 iPhone 拍照", "我用iPhone拍照"], "thai": ["ดีมาก ครับ", "ดีมากครับ"]}
     assert [task["consensus"]["method"] for task in transcription(site, "2/2", answers).values()] == ["quorum"] * 2
@@ -96,6 +98,7 @@ def test_agreement_is_that_of_the_same_characters_with_spaces(tmp_path):
     assert report("".join) == (pytest.approx(alpha), pytest.approx(skills, abs=0.01))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("pairs", "state"), [(SPELLINGS, "settled"), (DIFFERENT_WORDS, "contested")],
                          ids=["same", "different"])
 def test_only_spellings_of_one_word_count_together(site, pairs, state):
@@ -122,6 +125,7 @@ def test_the_pages_align_words_as_the_server_does(site, unspaced_tasks):
         assert [word for slot in slots if (word := max(slot, key=slot.count))] == list(filter(None, voted)), said
 
 
+@pytest.mark.slow
 def test_the_pages_mark_single_characters(unbundled_site, new_page):
     page = new_page(unbundled_site.base)
     page.goto("/login")
@@ -184,6 +188,7 @@ def test_different_numbers_never_vote_together(site, tmp_path):
     assert labels.label.to_dict() == {a: a for a in NUMBERS}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("method", ["rover", "weighted-rover", "classic-rover", "wer-medoid"])
 def test_spellings_that_settle_a_task_also_win_its_label(tmp_path, method):
     votes = votes_of({"t": [f"a {word} sky" for word in ["grey", "gray"] * 2 + ["great"] * 3]})

@@ -45,6 +45,7 @@ def test_chat_without_calls_meets_the_condition_and_unanswered_calls_do_not(site
     assert (judge["rows"], judge["left_out"]) == (2, 1)
 
 
+@pytest.mark.slow
 def test_sampled_chats_without_calls_count_as_good_rows_of_the_judge(site):
     rows = [{"messages": without_calls(n, "Done."), "judge": "pass"} for n in range(120)]
     project = Graded(site, rows, questions=[CALL, VERDICT])
@@ -65,6 +66,7 @@ def test_text_without_spans_meets_a_condition_on_each_span(site):
     assert preview["kept"]["examples"] == 1
 
 
+@pytest.mark.slow
 def test_page_words_the_condition_and_forgets_it_without_an_export(site, new_page):
     project = agents(site)
     page = new_page(site.base)
@@ -76,6 +78,7 @@ def test_page_words_the_condition_and_forgets_it_without_an_export(site, new_pag
     expect(page.get_by_label("Question of condition 1")).to_have_value("verdict")
 
 
+@pytest.mark.slow
 def test_string_arguments_give_calls_and_their_results_ids(site, tmp_path):
     def call(tool: str, **more) -> dict:
         return {"type": "function", "function": {"name": tool, "arguments": {"order": 1}}} | more

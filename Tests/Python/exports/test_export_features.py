@@ -84,7 +84,7 @@ def assert_close(actual, expected, tolerance, name=""):
     numpy.testing.assert_allclose(actual, expected, rtol=0, atol=tolerance, strict=True, err_msg=name)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("bands", [80, 128])
 def test_whisper_matches_transformers(features, bands, monkeypatch):
     from transformers.models.whisper import feature_extraction_whisper as whisper

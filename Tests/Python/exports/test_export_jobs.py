@@ -90,6 +90,7 @@ def test_a_job_stores_no_export_that_lineage_would_miss(site, leaky):
     assert len(leaky.call("GET", "versions/v1/exports")["exports"]) == 1
 
 
+@pytest.mark.slow
 def test_invalid_options_name_their_field(leaky):
     invalid = {
         "format": "conll", "reason": " ", "fail_on": "leakge", "features": "mfcc", "dtype": "float16",
@@ -100,6 +101,7 @@ def test_invalid_options_name_their_field(leaky):
             leaky.export(**{field: value})
 
 
+@pytest.mark.slow
 def test_the_client_downloads_recordings_and_features(site, tmp_path):
     project = Project(site.lead, site.data, "transcription").add_speech(leaks=False).freeze()
     client = quorum_data.Client(site.base, site.lead.token, use_proxies=False)

@@ -67,7 +67,7 @@ def test_a_signal_aborts_the_run(collector, exports):
     events(collector, "START", "ABORT")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("response", [None, Response(status=500)])
 def test_a_broken_collector_causes_only_a_warning(collector, exports, tmp_path, response):
     collector.handle = lambda _: response

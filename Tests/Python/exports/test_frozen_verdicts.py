@@ -207,6 +207,7 @@ def test_row_is_bad_if_peoples_label_fails_any_condition_and_wrong_without_condi
         assert (judge["rows"], judge["max_bad"], project.kept(keep)["max_bad"]) == (len(rest), bound, bound)
 
 
+@pytest.mark.slow
 def test_bound_holds_when_people_took_the_judges_correct_tasks_away(team):
     project = Graded(team, 200).judge().draw(0.4)
     bad = project.bad(project.undrawn)

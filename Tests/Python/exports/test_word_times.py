@@ -78,6 +78,7 @@ def test_a_word_that_its_file_did_not_time_is_estimated(site, tmp_path):
     assert [word[1:] for word in words[:5]] == [(*time, False) for time in TIMES[:5]] and words[5][3]
 
 
+@pytest.mark.slow
 def test_words_without_room_are_in_the_tier(site, tmp_path):
     talk = Talk(site, tmp_path).draft([("one", 0, 1), ("two", 1, 2), ("three", 2, 3)]).correct("so one and a two three")
     grid = textgrid.openTextgrid(talk.export("textgrid"), includeEmptyIntervals=False, reportingMode="error")

@@ -272,6 +272,7 @@ def test_a_compared_column_cannot_be_hidden_and_labels_outlast_another_kind(page
     expect(labels).to_have_value("wrong")
 
 
+@pytest.mark.slow
 def test_a_recording_whose_speakers_are_marked_stays_whole(page):
     page.get_by_role("button", name="Speakers and their words").click()
     page.locator("#proposal .drop input").set_input_files(GALLERY / "speaker-turns-1.mp3")
@@ -311,6 +312,7 @@ def test_the_defaults_for_pairs_keep_votes_independent(site, page):
     expect(warning).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_template_keeps_the_name_and_who_labels_which_stands_before_the_button(site, page):
     page.set_viewport_size({"width": 1366, "height": 650})
     drop(page, "prompts.csv", "prompt\nExplain tides.\nExplain rain.\n")

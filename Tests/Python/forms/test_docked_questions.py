@@ -110,7 +110,7 @@ def test_code_wraps_stays_text_and_loads_its_highlighter_when_needed(site, new_p
     assert copied.rstrip() == code.rstrip()
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("keys", "comment"), [
     ("Control+Enter", {}), ("Enter", {}), ("/ 3 Enter", {"why": "3"}),
 ])
@@ -122,7 +122,7 @@ def test_digits_pass_optional_texts_and_correct_the_last_choice(site, new_page, 
     assert answers(team) == [{"safe": "yes", "score": 2} | comment]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("keys, score, comment", [
     ("1 / n o 2", 1, "no2"), ("1 / o k Escape 2", 2, "ok"), ("1 / o k Tab 2", 2, "ok")])
 def test_a_digit_belongs_to_a_comment_only_while_that_is_written(site, new_page, keys, score, comment):

@@ -113,6 +113,7 @@ def test_the_majority_decides(project):
     assert [json.loads(task["consensus"]["label"])["q"] for task in project.tasks()] == project.truths
 
 
+@pytest.mark.slow_variants
 def test_a_prediction_with_one_error_is_not_correct(project):
     assert counts(project.get("/quality")["models"][0]["labels"]) == (ROWS // 2, ROWS)
     differing = project.get("/task-search?differs_from_model=m&limit=100")["tasks"]
@@ -136,12 +137,14 @@ def test_an_answer_with_one_error_fails_gold(site, name):
     assert gold == {"cy": (ROWS // 2, ROWS), "ann": (ROWS, ROWS)}
 
 
+@pytest.mark.slow_variants
 def test_errors_lower_a_persons_reliability(project):
     names = {each["id"]: each["name"] for each in project.get("/quality")["annotators"]}
     scores = {names[each["id"]]: each["score"]["value"] for each in project.quality()["annotators"]}
     assert 0.5 <= scores["cy"] < scores["ann"] == 1
 
 
+@pytest.mark.slow_variants
 def test_votes_from_a_file_give_the_same_labels_and_agreement(project, tmp_path):
     with (tmp_path / "votes.csv").open("w") as file:
         writer = csv.writer(file)
@@ -207,6 +210,7 @@ def test_comments_reach_the_export_and_the_spreadsheet(project, export):
     assert [row["note"] for row in rows] == ["I am not sure"] * ROWS and all(row["q"] for row in rows)
 
 
+@pytest.mark.slow_variants
 def test_every_view_of_a_project_answers(project, api):
     """A new call is tried here without an entry."""
     prefix = "/api/v1/projects/{project}"

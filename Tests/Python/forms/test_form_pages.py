@@ -207,6 +207,7 @@ def test_suggestions_and_gold_may_cover_only_some_questions(site, new_page):
     expect(page.locator(".form-slot :checked")).to_have_value("no")
 
 
+@pytest.mark.slow
 def test_the_table_shows_what_a_contested_task_has_settled(site, new_page):
     team = FormTeam(site, [choice("safe"), {"name": "stars", "kind": "rating"}])
     team.vote({"safe": "no", "stars": 1}, {"safe": "yes", "stars": 3}, {"safe": "yes", "stars": 5})

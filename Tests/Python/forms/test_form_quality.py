@@ -72,6 +72,7 @@ def test_alpha_and_the_settled_share_of_each_question(site):
     assert counts(stars["settled"]) == (sum(len(set(each)) < len(each) for each in active), len(active))
 
 
+@pytest.mark.slow
 def test_written_texts_count_as_accepted_and_not_against_their_writer(site_on_each_database):
     team = FormTeam(site_on_each_database, [choice("safe"), {"name": "reply", "kind": "text"}])
     team.vote(*({"safe": "yes", "reply": text} for text in ("Hi", "Hello", "Hello")))
@@ -102,6 +103,7 @@ def test_a_partial_prediction_or_gold_answer_is_scored_but_is_no_label(site_on_e
     assert gold == "Gold tasks that were left out because they do not answer every question: 1."
 
 
+@pytest.mark.slow
 def test_slips_that_everybody_makes_in_a_long_form_are_no_concern(site):
     right = dict.fromkeys(["one", "two", "three", "four"], "yes")
     team = FormTeam(site, [choice(name) for name in right], texts(30))
@@ -187,6 +189,7 @@ def chats(site) -> FormTeam:
     return team
 
 
+@pytest.mark.slow
 def test_the_table_filters_sorts_searches_and_downloads_by_question(site_on_each_database):
     team = chats(site_on_each_database)
     first, second = (task["id"] for task in team.tasks())
@@ -239,6 +242,7 @@ def test_the_pages_go_by_question(site, new_page):
     expect(page.locator("tbody .cell-label")).to_have_text(["yes", "10", "10 · 2", "Polite"])
 
 
+@pytest.mark.slow
 def test_comments_are_searched_on_request(site_on_each_database):
     team = FormTeam(site_on_each_database, [choice("safe"), NOTE], texts(3))
     add(

@@ -87,6 +87,7 @@ def test_a_question_can_only_be_about_a_field(site):
         FormTeam(site, [rating("score", about="nothing")])
 
 
+@pytest.mark.slow
 def test_a_phone_shows_one_reply_at_a_time_and_has_the_tools_in_a_menu(site, new_page):
     ratings = [rating(f"{side}_score", title="How good is it?", about=side) for side in ("old", "new")]
     team = FormTeam(site, [*ratings, BETTER], [REPLIES[0] | {"prompt": "A long request. " * 120}])
@@ -137,6 +138,7 @@ def test_formulas_are_rendered_and_everything_else_stays_text(site, new_page):
     expect(shown.locator("img, b, em, del, [href]")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_formulas_are_found_as_models_write_them(site, new_page):
     formulas = {
         r"$\boxed{\$18}$": r"\boxed{\$18}", r"$$\$5 + \$6$$": r"\$5 + \$6", r"$ \{1\} \cup B $": r"\{1\} \cup B",
@@ -171,6 +173,7 @@ def test_formulas_that_differ_look_different(site, new_page):
     assert [pair for pair, a, b in zip(pairs, others[::2], others[1::2], strict=True) if a == b] == []
 
 
+@pytest.mark.slow
 def test_a_span_is_relabeled_and_marked_wherever_it_occurs(site, new_page):
     question = {"name": "names", "kind": "span", "labels": ["person", "firm"]}
     team = FormTeam(site, [question], [{"text": "Jo Li met 🙂 Jo Lim and Jo Li"}])
@@ -199,6 +202,7 @@ def test_the_bar_follows_the_answers_and_the_history_has_a_line_for_each_questio
     assert "Safe? yes\nKind? no" in page.locator("#own-answers").inner_text()
 
 
+@pytest.mark.slow
 def test_a_long_formula_is_whole_in_a_narrow_window(site, new_page):
     text = "$$" + " + ".join(f"a_{{{n}}}" for n in range(40)) + "$$"
     team = FormTeam(site, [choice("right")], [{"reply": text}], [{"name": "reply", "type": "markdown"}])

@@ -195,6 +195,7 @@ def test_marking_speakers_makes_one_task_of_a_recording_by_default(site):
         assert (len(form.tasks()) == 1) == is_whole
 
 
+@pytest.mark.slow
 def test_named_speakers_keep_a_recording_whole_and_their_names_in_tiers(site, tmp_path):
     form = EmptyForm(site, [TURNS], {"chunking": {"max": 30}}, audio="audio")
     turns = [(1, 5, "Ann"), (20, 50, "Bo"), (60, 65, "Ann")]

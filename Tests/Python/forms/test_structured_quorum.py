@@ -37,6 +37,7 @@ def change(team, question, action, labels, **more):
     team.call("lead", "POST", team.path + "/label-changes", body)
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("question", "values", "expected"), [
     (ORDER, [[0, 1, 2], [1, 0, 2], [0, 2, 1]], [[0], [1], [2]]),
     (ORDER, [[2, 0, 1], [2, 1, 0], [2, [1, 0]]], [[2], [0, 1]]),

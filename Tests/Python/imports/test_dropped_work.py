@@ -85,6 +85,7 @@ def test_a_table_of_votes_settles_by_the_majority_of_all_its_answers(site, start
     assert (project["policy"], tasks_of(site, project)[0]["consensus"]["label"]) == ("3/5", "yes")
 
 
+@pytest.mark.slow
 def test_a_folder_of_clips_arrives_with_its_paths(site, start, tmp_path):
     long_name = "größer " * 16 + ".wav"
     for seed, (label, name) in enumerate([("four", "a.wav"), ("seven", long_name)]):
@@ -99,6 +100,7 @@ def test_a_folder_of_clips_arrives_with_its_paths(site, start, tmp_path):
     assert [name.split("/")[-1] for name in names] == ["a.wav", long_name]
 
 
+@pytest.mark.slow
 def test_an_export_without_its_recordings_asks_for_them(start):
     export = [{"id": 1, "data": {"audio": "/data/upload/1/a.wav"}, "annotations": [{"result": [choice("q", "x")]}]}]
     drop(start, file("clips.json", json.dumps(export)))
@@ -156,6 +158,7 @@ def test_a_corpus_is_downloaded_with_its_splits_and_without_tags(site, start):
     expect(start.get_by_label("Keep the imported splits")).to_be_checked()
 
 
+@pytest.mark.slow
 def test_a_server_without_a_bucket_for_imports_says_so(site, start):
     start.expected.append("422")
     start.goto(f"/projects/{site.create_project('Bucket')['id']}/sources")
@@ -261,6 +264,7 @@ def test_a_refused_language_and_hidden_suggestions_have_a_way_out(site, start):
     expect(start.locator("#answer textarea")).to_have_value("Quatre.")
 
 
+@pytest.mark.slow
 def test_the_first_task_of_documents_and_captions_is_previewed(start):
     for each, text in [(file("a.pdf", pdf([printed(["The mill."])])), "The mill."), (file("a.srt", CAPTIONS), "Four")]:
         drop(start, each)

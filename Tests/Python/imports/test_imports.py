@@ -124,6 +124,7 @@ def test_the_command_reads_what_label_studio_exported(site, reviews):
     assert "row 1, body" in wrong.stderr and "its fields are: text" in wrong.stderr
 
 
+@pytest.mark.slow
 def test_transcripts_of_label_studio_go_to_the_recordings_of_their_name(site):
     project = site.create_project("Calls")
     site.upload_speech(project, "digits one.wav")
@@ -153,6 +154,7 @@ def test_transcripts_of_label_studio_go_to_the_recordings_of_their_name(site):
     assert "no recording of that name" in done["left_out"][1]
 
 
+@pytest.mark.slow
 def test_a_transcript_without_times_makes_a_short_recording_one_task(site):
     project = site.create_project("Whole calls")
     site.upload_speech(project, "digits.wav")

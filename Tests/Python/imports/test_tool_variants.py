@@ -87,6 +87,7 @@ def test_splits_are_compared_by_their_items(tmp_path, name):
     assert verdicts("leakage.exact_overlap", "--train", train, "--test", test)["leakage.exact_overlap"] == "pass"
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("name", ["studio.json", "forms.csv", "hub.jsonl", "assignments.tsv"])
 def test_measure_takes_a_question_as_the_label(tmp_path, name):
     (tmp_path / name).write_text(EXPORTS[name][1])
@@ -103,6 +104,7 @@ def test_an_item_that_an_export_has_twice_is_a_duplicate(tmp_path):
 NESTED = "1\tBergen\tB-ORG\tB-LOC\n2\tChoir\tI-ORG\tO\n3\tsang\tO\tO\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("content", "options", "span", "other"), [
     (NESTED, [], ("Bergen Choir", "ORG"), "column_4_tags"),
     (NESTED, ["--label", "column_4_tags"], ("Bergen", "LOC"), "ner_tags"),

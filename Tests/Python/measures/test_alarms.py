@@ -272,6 +272,7 @@ def test_grave_terms_in_labeled_texts_warn_from_one_in_a_hundred(tmp_path):
         assert verdict("content.unsafe", save(rows, tmp_path / "a.jsonl")) == expected
 
 
+@pytest.mark.slow
 def test_the_page_folds_away_why_checks_were_skipped(tmp_path, new_page):
     rows = examples("text", 60, 1)
     twin = {"text": rows[0]["text"] + " too", "label": "other"}

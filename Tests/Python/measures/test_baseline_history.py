@@ -79,6 +79,7 @@ def test_the_stated_shares_are_those_of_the_days(pipeline):
     assert [point["version"] for point in finding["history"]][-2:] == ["2026-03-15", "today"]
 
 
+@pytest.mark.slow
 def test_the_page_draws_each_changed_column(pipeline, tmp_path):
     today = trips(TODAY).eval("price = price * 3").assign(distance=None)
     pipeline.run(today, "--update-baseline", "--html", tmp_path / "report.html", expect=(1,))
@@ -107,6 +108,7 @@ def test_a_slow_drift_stops_although_each_day_passes(pipeline):
     assert re.search(r"'price' has drifted: .* in the first 7 versions", reasons["changes.distributions"])
 
 
+@pytest.mark.slow
 def test_a_second_run_adds_nothing_but_a_missing_delivery_stops(pipeline):
     assert not pipeline.add(trips(TODAY))
     pipeline.days.pop()
@@ -118,6 +120,7 @@ def test_a_second_run_adds_nothing_but_a_missing_delivery_stops(pipeline):
     assert "the data is the same as on" in pipeline.add(trips(TODAY))["changes.rows"]
 
 
+@pytest.mark.slow
 def test_several_days_may_come_at_once_but_not_one_day_twice(pipeline):
     assert "changes.rows" in pipeline.add(pandas.concat([trips(TODAY, seed=seed) for seed in range(3)]))
     assert not pipeline.add(pandas.concat([trips(day) for day in range(TODAY, TODAY + 3)]))
@@ -138,6 +141,7 @@ class TestAppendedRows:
     def test_days_that_never_came_stop(self, pipeline):
         assert "for 4 deliveries" in pipeline.add(trips(TODAY + 3))["changes.rows"]
 
+    @pytest.mark.slow
     def test_a_new_column_stops_once(self, pipeline):
         def with_fee(day):
             return trips(day).eval("fee = price / 10")
@@ -147,10 +151,12 @@ class TestAppendedRows:
         assert not any(pipeline.add(with_fee(day)) for day in (TODAY + 1, TODAY + 2))
 
 
+@pytest.mark.slow
 def test_writing_the_baseline_again_says_that_the_history_is_lost(pipeline):
     assert "without its history" in pipeline.run(trips(TODAY), "--write-baseline", pipeline.baseline).stderr
 
 
+@pytest.mark.slow
 def test_a_limit_of_the_user_replaces_the_history(pipeline, tmp_path):
     def with_limit(index):
         limits = {"changes.distributions": {"psi_warn": index, "psi_fail": index}}
@@ -167,6 +173,7 @@ def test_a_little_personal_data_is_new(pipeline):
     assert list(pipeline.add(today)) == ["privacy.pii"]
 
 
+@pytest.mark.slow
 def test_changes_that_the_gate_ignores_are_announced_and_not_learned(pipeline):
     before = pipeline.baseline.read_bytes()
     done = pipeline.run(trips(TODAY)[:50], "--update-baseline", "--fail-on", "fail", expect=(0,))
@@ -175,6 +182,7 @@ def test_changes_that_the_gate_ignores_are_announced_and_not_learned(pipeline):
     assert "would" not in pipeline.run(trips(TODAY), expect=(0,)).stdout
 
 
+@pytest.mark.slow
 def test_a_reason_does_not_overrule_a_rule(pipeline, tmp_path):
     before = pipeline.baseline.read_bytes()
     rules = ("--settings", settings_file(tmp_path, {"columns": {"price": {"max": 1}}}), "--checks", "rules")
@@ -182,6 +190,7 @@ def test_a_reason_does_not_overrule_a_rule(pipeline, tmp_path):
     assert "accept them in the settings file" in done.stdout and pipeline.baseline.read_bytes() == before
 
 
+@pytest.mark.slow
 def test_a_run_of_some_checks_keeps_the_findings_of_the_others(pipeline):
     assert not pipeline.add(trips(TODAY), "--checks", "duplicates.exact")
     assert "privacy.pii" in [check["id"] for check in json.loads(pipeline.baseline.read_text())["checks"]]
@@ -261,6 +270,7 @@ def test_each_subset_has_its_own_history(tmp_path):
     assert "country: 'price' has shifted" in deliver(9, "--compare", baseline, "--update-baseline", factor=3).stderr
 
 
+@pytest.mark.slow
 def test_an_update_needs_a_baseline_and_a_reason(tmp_path):
     data, report = write(trips(0), tmp_path / "data.csv"), tmp_path / "report.json"
     run(data, *QUICK, "--json", report)
@@ -285,6 +295,7 @@ def gate_after(tmp_path, first, *options):
     return new
 
 
+@pytest.mark.slow
 def test_appended_rows_are_judged_in_any_order_without_a_history(tmp_path):
     first = pandas.concat(trips(day) for day in (0, 1, 2, 3, 4, 7, 8, 9, 10, 11))
     sound, broken = (pandas.concat([first, trips(14).eval(f"price = price * {factor}")]) for factor in (1, 1.609))
@@ -301,7 +312,7 @@ def test_a_few_appended_rows_are_no_shift(tmp_path):
     assert not any(new(pandas.concat([first, trips(1)[:rows]])) for rows in (1, 2, 5, 20))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "columns",
     [
@@ -319,6 +330,7 @@ def test_what_must_change_is_no_shift(tmp_path, columns):
     assert not new(second)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "draw", "change"),
     [
@@ -334,6 +346,7 @@ def test_a_feature_that_resembles_those_is_still_judged(tmp_path, name, draw, ch
     assert f"'{name}' has shifted" in reasons["changes.distributions"]
 
 
+@pytest.mark.slow
 def test_the_first_day_of_a_month_is_no_batch_but_another_unit_is(tmp_path):
     def batches(last):
         days = pandas.concat([*(trips(day) for day in (21, 22, 23, 24, 25, 28, 29)), last]).drop(columns="weekday")
@@ -372,6 +385,7 @@ def test_a_new_sample_may_draw_other_groups_but_not_lose_a_split(tmp_path):
     assert "train has lost" in outcome(sample(4, 30, 10), *gate)[1]["changes.rows"]
 
 
+@pytest.mark.slow
 def test_one_short_stretch_without_a_change_is_not_new_but_a_long_one_is(tmp_path):
     def readings(seed, stuck):
         values = numpy.random.default_rng(seed).normal(20, 3, 1000).round(3)

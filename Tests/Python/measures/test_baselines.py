@@ -75,6 +75,7 @@ def test_a_change_fails_and_is_named(tmp_path, earlier, change, check, words):
     assert words in new(version(tmp_path, change), earlier)[f"changes.{check}"]
 
 
+@pytest.mark.slow
 def test_a_fresh_larger_sample_passes(tmp_path, earlier):
     for seed in (10, 20):
         assert not new(version(tmp_path, seeds=(seed, seed + 1), rows=1100), earlier)
@@ -118,6 +119,7 @@ def test_label_errors_must_grow_by_more_than_fitting_again_explains(tmp_path):
     assert "labels.errors" in new_findings(wrong)
 
 
+@pytest.mark.slow
 def test_removing_rows_makes_no_new_outliers(tmp_path):
     table = pandas.DataFrame(numpy.random.default_rng(2).standard_t(3, size=(3000, 4)), columns=list("abcd"))
     only = ("--checks", "integrity.outliers")
@@ -131,6 +133,7 @@ def test_removing_rows_makes_no_new_outliers(tmp_path):
     assert "integrity.outliers" in new_findings(table.assign(a=table["a"] + 1000 * (table.index % 200 == 0)))
 
 
+@pytest.mark.slow
 def test_a_changed_column_hides_neither_itself_nor_changed_labels(tmp_path):
     table = orders(1, 1500)
     old = baseline(write(table, tmp_path / "old.csv"))
@@ -144,6 +147,7 @@ def test_a_changed_column_hides_neither_itself_nor_changed_labels(tmp_path):
         assert float(share) > 95 and rest.startswith("of the unchanged rows")
 
 
+@pytest.mark.slow
 def test_inputs_that_recur_by_chance_are_not_relabeled(tmp_path):
     def sample(seed, rows):
         random = numpy.random.default_rng(seed)
@@ -156,6 +160,7 @@ def test_inputs_that_recur_by_chance_are_not_relabeled(tmp_path):
     assert "changes.labels" in new(write(sample(1, 800).eval("label = 1 - label"), tmp_path / "flipped.csv"), old)
 
 
+@pytest.mark.slow
 def test_other_patients_are_no_shift_but_another_unit_is(tmp_path):
     def visits(seed, factor=1):
         random = numpy.random.default_rng(seed)
@@ -285,5 +290,5 @@ def test_spelling_variants_are_counted_in_values_also_in_an_older_baseline(tmp_p
     run(towns("longer", "ash", "ELM", "oak", each=80), *gate, expect=(0,))
 
     more = pandas.read_csv(data)
-    more.loc[:39, "town"] = [spelling(f"Town {name}") for name in "ABCDEFGHIJKLMNOPQRST" for spelling in (str, str.lower)]
+    more.loc[:39, "town"] = [f"{town} {letter}" for letter in "ABCDEFGHIJKLMNOPQRST" for town in ("Town", "town")]
     assert "values: 2 before, 22 now" in run(write(more, tmp_path / "more.csv"), *gate, expect=(1,)).stderr

@@ -80,6 +80,7 @@ def test_an_export_stops_even_with_a_reason(project, tmp_path):
     assert project.export(reason="Known")["state"] == "failed"
 
 
+@pytest.mark.slow
 def test_the_pages_get_no_report(broken_site, project):
     project.call("POST", "versions/v1/report")
     job = next(each for each in project.call("GET", "jobs")["jobs"] if each["kind"] == "measure")

@@ -143,6 +143,7 @@ def test_json_says_how_the_data_was_read(repeated):
     assert "already exists" in json.loads(refused.stdout)["error"]["message"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("options, message", [
     (["--plan", "a.jsonl"], "already exists"), (["--json", "a.jsonl"], "already exists"),
     (["--plan", "x", "--out", "x"], "its own path"), (["--json", "clean"], "its own path"),

@@ -86,6 +86,7 @@ def test_a_label_too_rare_to_learn_is_left_out(check):
     assert found["values"]["issues"] == 0 and "7 rows with a rare label left out" in found["summary"]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("table", "reason"), [
     (tickets(telling=0), "too weak"),
     (readings().assign(label=["rare"] * 20 + ["usual"] * 580), "too weak"),
@@ -100,6 +101,7 @@ def test_it_holds_back(check, table, reason):
     assert found["verdict"] == "skipped" and reason in found["summary"]
 
 
+@pytest.mark.slow
 def test_a_model_cannot_learn_a_label_from_the_same_group(check):
     table = tickets(telling=0).assign(clinic=[f"c{row % 40}" for row in range(600)])
     table.text += (" " + table.clinic) * 4
@@ -108,6 +110,7 @@ def test_a_model_cannot_learn_a_label_from_the_same_group(check):
     assert "rows of the same group" in check(CLEAN.assign(clinic=CLEAN.label), "--group", "clinic")["summary"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("table", [NOISY, mislabeled(readings())])
 def test_order_and_threads_change_nothing(check, table):
     table = pandas.concat([table, table[:50]])
@@ -126,6 +129,7 @@ def test_it_never_fails_drops_or_relabels(check, tmp_path):
     assert sorted(kept.text + kept.label) == sorted(NOISY.text + NOISY.label)
 
 
+@pytest.mark.slow
 def test_a_job_in_parts_says_that_it_did_not_run(tmp_path):
     parts = write_parts(tmp_path, {"train": NOISY}, 2)
     report = Job(tmp_path / "job").start(*parts, *OPTIONS, "--buckets", 1).finish().report()

@@ -93,6 +93,7 @@ def test_small_split_is_decoded_completely_within_the_pixel_limit(tmp_path):
     assert stats["values"]["problems"] == [{"problem": "blank", "pictures": 10}]
 
 
+@pytest.mark.slow
 def test_comparison_limit_is_named(tmp_path):
     train = scenes(60)
     data = written(tmp_path, train=train, test=[ImageOps.mirror(train[-1])])
@@ -102,6 +103,7 @@ def test_comparison_limit_is_named(tmp_path):
     assert "Not searched" not in text(data, *limit, "--thorough")
 
 
+@pytest.mark.slow
 def test_join_similar_ignores_the_limits(tmp_path):
     train = scenes(60)
     data = written(tmp_path, train=train, test=[ImageOps.mirror(image) for image in train[-3:]] + scenes(90)[60:])
@@ -136,6 +138,7 @@ def test_headline_says_that_images_of_the_reference_are_not_searched(tmp_path):
         text(data / "train.parquet", "--reference", data / "benchmark.parquet"))
 
 
+@pytest.mark.slow
 def test_distributed_job_reports_the_image_checks_as_gaps(tmp_path):
     parts = write_parts(tmp_path, {"train": table(scenes(3)), "test": table([scene(4)])}, parts=1)
     report = Job(tmp_path / "job").start(*parts, "--checks", CHECKS, "--buckets", 1).finish().report()

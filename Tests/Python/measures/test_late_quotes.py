@@ -97,6 +97,7 @@ def test_standard_input_and_distributed_jobs_find_late_quotes(tmp_path, late_lin
     assert job.report()["inputs"][0]["rows"] == len(late_line_breaks)
 
 
+@pytest.mark.slow
 def test_imports_find_late_quotes(site, late_line_breaks):
     project = site.create_project("Late quotes", kind="classification", labels=["keep", "send"])
     send(site, project, "rows.tsv", written(late_line_breaks, "\t"))
@@ -120,6 +121,7 @@ def test_literal_quotes_stay(tmp_path, length, separator, texts):
     assert cells(tmp_path, unquoted(rows, separator)) == rows
 
 
+@pytest.mark.slow
 def test_late_literal_quotes_stay_in_a_file_with_a_short_row(tmp_path):
     rows = plain_rows(Random(3), SAMPLE + 50_000)
     rows[-9][1], rows[-5][1] = '"I waited.', '"Nobody came.'
@@ -129,6 +131,7 @@ def test_late_literal_quotes_stay_in_a_file_with_a_short_row(tmp_path):
     assert read == rows
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("length", [5000, SAMPLE + 50_000])
 @pytest.mark.parametrize("text", ["ticket #12", "late, again", ""], ids=["DuckDB", "Excel", "empty"])
 def test_quotes_that_a_writer_sets_by_rule_are_removed(tmp_path, length, text):
@@ -139,6 +142,7 @@ def test_quotes_that_a_writer_sets_by_rule_are_removed(tmp_path, length, text):
     assert cells(tmp_path, content) == rows
 
 
+@pytest.mark.slow
 def test_late_backslash_escapes_are_recognised(tmp_path):
     rows = plain_rows(Random(5), SAMPLE + 50_000)
     rows[-2][1] = r'"say \"hi\", please"'

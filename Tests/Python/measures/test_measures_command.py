@@ -70,6 +70,7 @@ def test_bad_input_is_named(tmp_path, content, flags, words):
     assert os.listdir(tmp_path) == ["bad.csv"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option, start", [
     ("--json", '{\n  "schema"'), ("--html", "<!doctype html>"), ("--markdown", "# Data report: ")])
 def test_a_report_goes_to_the_output(tmp_path, option, start):
@@ -78,6 +79,7 @@ def test_a_report_goes_to_the_output(tmp_path, option, start):
     assert os.listdir(tmp_path) == ["t.csv"]
 
 
+@pytest.mark.slow
 def test_quiet_leaves_files_and_the_exit_code(tmp_path):
     path = write(frame(3, 50), tmp_path / "t.csv")
     result = run("--train", path, "--test", path, "--quiet", "--json", tmp_path / "r.json", expect=(1,))

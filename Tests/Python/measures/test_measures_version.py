@@ -86,6 +86,7 @@ def test_the_server_makes_the_report(frozen):
     assert f"project &quot;{frozen.name}&quot;" in page and "<script" not in page
 
 
+@pytest.mark.slow
 def test_a_frozen_version_with_vectors(frozen, tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_CACHE", str(tmp_path))
     arguments = ["--data", frozen.data, "--project", frozen.name, "--version", "v1", "--checks", "leakage.semantic"]

@@ -72,6 +72,7 @@ def with_wrong_last_labels(table: pandas.DataFrame, count: int) -> pandas.DataFr
     return table.assign(label=names[codes % len(names)])
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("generate", "rows", "classes"), [
     (readings, 20_000, 2), (readings, 14_000, 12), (topics, 52_000, 4),
     pytest.param(readings, 200_000, 2, marks=pytest.mark.slow(release=True)),
@@ -85,6 +86,7 @@ def test_wrong_labels_are_found_beyond_the_training_sample(check, generate, rows
     assert_lists(found, range(rows - rows // 50, rows))
 
 
+@pytest.mark.slow
 def test_a_class_that_a_random_sample_would_miss_is_not_doubted(check):
     table = readings(60_000)
     table.loc[:29, ["level", "label"]] = [[5 + row / 100, "rare"] for row in range(30)]
@@ -92,6 +94,7 @@ def test_a_class_that_a_random_sample_would_miss_is_not_doubted(check):
     assert found["verdict"] == "pass" and not (found["rows"].position < 30).any()
 
 
+@pytest.mark.slow
 def test_the_training_sample_depends_on_neither_order_nor_threads(check):
     table = with_wrong_last_labels(readings(15_000), 300)
     first = check("labels.errors", "--threads", 1, train=table)
@@ -143,6 +146,7 @@ def test_paraphrases_are_found_in_the_last_rows(check, rows):
         assert found["values"]["is_approximate"] and "approximate" in found["summary"] and not found["not_searched"]
 
 
+@pytest.mark.slow
 def test_paraphrases_are_found_among_texts_without_rare_words(check):
     train = sentences(20_000, words=36, first=len(WORDS) - 300)
     train += [" ".join(reversed(text.split()[1:])) for text in train[:50]]
@@ -150,6 +154,7 @@ def test_paraphrases_are_found_among_texts_without_rare_words(check):
     assert_lists(found, [*range(50), *range(20_000, 20_050)])
 
 
+@pytest.mark.slow
 def test_the_index_of_paraphrases_depends_on_neither_order_nor_threads(check):
     train = texts(6000, "train", words=20)
     table = pandas.DataFrame({"text": train + [reworded(text) for text in train[:500]]})
@@ -219,7 +224,7 @@ def shifted_stretch(check) -> dict:
     return stretch
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [20_000, pytest.param(200_000, marks=pytest.mark.slow(release=True))])
 @pytest.mark.parametrize("generate", [readings, amounts, checkered, topics, answers])
 def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
@@ -231,12 +236,14 @@ def test_a_shift_in_the_last_rows_is_found(check, generate, rows):
     assert_lists(found, last)
 
 
+@pytest.mark.slow
 def test_the_ends_of_a_long_shift_are_found_between_the_sampled_blocks(check):
     found = check("labels.alignment", train=with_shifted_targets(readings(80_000), range(21_500, 68_500)))
     stretch = shifted_stretch(found)
     assert (stretch["first_row"], stretch["last_row"]) == pytest.approx((21_500, 68_500), abs=30)
 
 
+@pytest.mark.slow
 def test_untagged_last_rows_are_found(check):
     tags = numpy.random.default_rng(0).choice(["O", "O", "B-X"], (20_000, 4))
     tags[-150:] = "O"
@@ -260,6 +267,7 @@ def test_a_job_finds_a_shift_in_the_last_rows(tmp_path):
 
 # Perplexity
 
+@pytest.mark.slow
 def test_gibberish_is_listed_beyond_the_sample(check):
     dice = numpy.random.default_rng(0)
     phrases = numpy.array(sentences(300, words=4))

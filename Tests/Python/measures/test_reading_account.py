@@ -180,6 +180,7 @@ def test_every_form_of_the_report_and_a_distributed_job_have_the_same_account(tm
     assert_same_report(Job(tmp_path / "job").start(data, *QUICK).finish().report(), measure(data, *QUICK))
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("names, expected", [
     (["pairs.json"], {"data": 30}), (["posts.train", "posts.dev"], {"train": 30, "dev": 30}),
     (["trainset.txt", "testset.txt", "evaluation.pl"], {"train": 30, "test": 30}),

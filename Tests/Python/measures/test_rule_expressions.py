@@ -94,6 +94,7 @@ BROKEN_BY_TIMES = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("suffix, zone", [*((suffix, None) for suffix in FORMATS), (".parquet", "Asia/Kolkata")])
 def test_times_are_compared_as_instants(tmp_path, suffix, zone):
     table = TIMES
@@ -105,6 +106,7 @@ def test_times_are_compared_as_instants(tmp_path, suffix, zone):
     assert failing_aggregates(tmp_path, table, conditions, suffix) == [stale]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("suffix, cells", [
     (".csv", ["9:30", "10:00", "10:01"]),
     (".parquet", [datetime.time(9, 30), datetime.time(10), datetime.time(10, 1)]),
@@ -229,6 +231,7 @@ def test_expressions_over_integers_mean_what_they_do_in_sqlite(tmp_path):
     assert len(expected) > 200 and broken_rows(tmp_path, table, expressions, ".parquet") == expected
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("rule, problem", [
     ({"sql": "a >= date('now', '-2 dais')"}, "no date format or modifier '-2 dais'"),
     ({"aggregate": "max(strftime('%Q', a)) > '1'"}, "no date format or modifier '%Q'"),

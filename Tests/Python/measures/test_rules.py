@@ -153,7 +153,7 @@ def test_rules_about_splits(tmp_path):
     assert summary.startswith("warn: 'age' is outside its allowed range (at most 20)")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [
@@ -272,6 +272,7 @@ def test_labels_may_be_withheld_unless_they_are_required(tmp_path, rule, verdict
     assert {check["id"]: check["verdict"] for check in report["checks"]}["rules.missing"] == verdict
 
 
+@pytest.mark.slow
 def test_the_draft_for_withheld_labels_holds(tmp_path):
     write_splits(tmp_path / "data", train=orders(1, 200), test=orders(2, 50, 1000).assign(churn=None))
     subprocess.run([quorum_binary(), "init", "data", "--label", "churn"], cwd=tmp_path, check=True)

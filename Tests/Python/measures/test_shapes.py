@@ -69,6 +69,7 @@ def test_a_stock_system_message_hides_no_prompt(tmp_path):
     assert check("leakage.exact_overlap", *options)["summary"] == "5 of 20 test prompts are also in train"
 
 
+@pytest.mark.slow
 def test_pictures_in_chats_count_by_their_bytes(tmp_path):
     def chat(number):
         url = "data:image/png;base64," + base64.b64encode(png(number)).decode()
@@ -82,6 +83,7 @@ def test_pictures_in_chats_count_by_their_bytes(tmp_path):
     assert found["verdict"] == "fail" and found["summary"].startswith("3 of 20")
 
 
+@pytest.mark.slow
 def test_the_lists_override_the_shape(tmp_path):
     generator = random.Random(1)
     rows = [{"left": sentence(generator), "right": sentence(generator), "note": sentence(generator)} for _ in range(60)]
@@ -96,6 +98,7 @@ def test_the_lists_override_the_shape(tmp_path):
     assert "two roles" in run(*options, "--input", "left", "--ignore", "left", expect=(2,)).stderr
 
 
+@pytest.mark.slow
 def test_labels_of_minus_one_are_withheld_unless_they_are_a_class(tmp_path):
     generator = random.Random(1)
 
@@ -107,6 +110,7 @@ def test_labels_of_minus_one_are_withheld_unless_they_are_a_class(tmp_path):
     assert "splits.novel" in failures(measure(*split_options(tmp_path, rows(80, [0, 1]), rows(40, [-1, -1, 1]))))
 
 
+@pytest.mark.slow
 def test_tags_count_one_by_one(tmp_path):
     train, test = examples("multi-label", 80, 1), examples("multi-label", 40, 2)
     train += [row | {"labels": row["labels"][::-1]} for row in train[:10]]
@@ -121,6 +125,7 @@ def faults(path):
     return {entry["kind"]: entry["rows"] for entry in check("integrity.examples", path)["values"]["faults"]}
 
 
+@pytest.mark.slow
 def test_malformed_chats(tmp_path):
     rows = examples("openai", 40, 1)
     assert faults(save(rows + examples("tools", 5, 1), tmp_path / "sound.jsonl")) == {}
@@ -187,6 +192,7 @@ def test_reordered_choices_are_the_same_question(tmp_path):
     assert check("leakage.near_overlap", *split_options(tmp_path, rows[:50], test))["verdict"] == "fail"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("column", ["video", "image_id"])
 def test_one_question_about_other_media_is_another_example(column, tmp_path):
     rows = [{column: f"{number * 7919:032x}", "question": "Is there a dog in it?", "answer": ("yes", "no")[number % 2]}
@@ -215,6 +221,7 @@ def test_squad_has_a_row_for_each_question(tmp_path):
     assert check("leakage.exact_overlap", tmp_path)["summary"].startswith("6 of 26 dev")
 
 
+@pytest.mark.slow
 def test_many_numbered_tags_are_not_a_quantity(tmp_path):
     generator = random.Random(5)
     rows = [{"text": sentence(generator), "labels": generator.sample(range(1000, 1300), 3)} for _ in range(200)]

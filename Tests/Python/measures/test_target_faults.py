@@ -54,6 +54,7 @@ def test_choices_are_compared_without_their_letters_and_order(tmp_path):
     only_problem(dataset(tmp_path, train=rows), "integrity.examples", [3, 9, 51], *ONLY)
 
 
+@pytest.mark.slow
 def test_a_renamed_label_is_not_taken_for_a_withheld_one(tmp_path):
     train, test = orders(1, 200), orders(2, 80, 1000)
     options = ["--label", "churn", "--checks", "stats.columns"]
@@ -96,6 +97,7 @@ def test_chats_have_the_same_findings_in_csv_and_json_lines(tmp_path):
     assert all(found[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("varies, verdict", [(True, "warn"), (False, "fail")])
 def test_a_sentence_may_recur_with_another_rated_word(varies, verdict, tmp_path):
     rows = [{"sentence": row["prompt"], "token": row["prompt"].split()[word], "score": n / 7 + word * varies}
@@ -117,6 +119,7 @@ def test_a_table_of_constants_is_a_defect(tmp_path):
     assert problems(dataset(tmp_path, train=[{"a": 1, "b": 2}] * 300))
 
 
+@pytest.mark.slow
 def test_a_run_of_one_label_is_no_shift(tmp_path):
     """Elsewhere, topic 0 stands three rows below a `b`, which makes the last rows look shifted."""
     random = Random(1)

@@ -43,6 +43,7 @@ def test_a_split_with_shuffled_targets_fails(generate, check, split, tmp_path):
     assert (found["kind"], found["splits"], found["verdict"]) == ("unrelated", [split], "fail")
 
 
+@pytest.mark.slow
 def test_examples_show_the_text_that_does_not_belong(tmp_path):
     data = pairs(Random(1))
     for faulty in (with_shuffled_targets(data, "train"), shifted(data, 150, 1)):
@@ -110,6 +111,7 @@ def test_one_of_several_strong_measurements_is_no_leak_but_a_lone_one_is(tmp_pat
     assert alarm(data, tmp_path, "leakage.target") is None
 
 
+@pytest.mark.slow
 def test_related_features_warn_only_if_one_is_the_target(tmp_path):
     data = edited_everywhere(numbers(Random(1)), "yearly_fee", lambda row: 12 * float(row["fee"]))
     assert alarm(data, tmp_path, "pairs.correlation") is None

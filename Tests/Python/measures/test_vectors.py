@@ -64,6 +64,7 @@ def test_printed_vectors(form):
     assert found("data.csv", "--vectors", "emb") == PLANTED
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("dtype", ["float16", "float32", "float64", "int16"])
 def test_arrow_lists_of_fixed_size_in_several_batches(dtype):
     lists = pyarrow.FixedSizeListArray.from_arrays((VECTORS * 100).astype(dtype).ravel(), VECTORS.shape[1])
@@ -149,6 +150,7 @@ BAD_FILES = {
 }
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("message", BAD_FILES)
 def test_a_bad_file_is_explained(message):
     Path("bad.npy").write_bytes(BAD_FILES[message])

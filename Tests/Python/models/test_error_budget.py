@@ -75,6 +75,7 @@ def test_all_acceptances_count_against_one_budget(team):
         desk.offer(0.05)
 
 
+@pytest.mark.slow
 def test_nothing_is_offered_without_the_evidence_and_a_refusal_is_no_look(sqlite_team):
     desk = Desk(sqlite_team, tickets(400))
 
@@ -113,6 +114,7 @@ def test_a_model_that_is_newer_than_the_labels_needs_the_managers_word(sqlite_te
     assert desk.offer(0.1, "tuned", independent=True)["is_declared"]
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_suggestions_that_replace_others_are_not_judged_by_the_old_ones(team):
     desk, drawn = measured(team, tickets(400))
@@ -140,6 +142,7 @@ def test_discarding_easy_tasks_outside_the_sample_does_not_flatter_the_rest(sqli
     assert not desk.sample["is_representative"]
 
 
+@pytest.mark.slow
 def test_an_offer_is_void_once_a_label_is_renamed_or_the_sample_changes(sqlite_team):
     desk, _ = measured(sqlite_team, tickets(600))
     changes = [

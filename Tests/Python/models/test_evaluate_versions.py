@@ -53,7 +53,7 @@ def test_an_upload_scores_as_on_the_command_line_and_is_not_kept(site, project, 
     assert str(site.data) not in json.dumps(result) and not list(site.data.glob("tmp/*evaluation*"))
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("query, body, message", [
     ("", None, "from 1 to 10 models"),
     ("models=" + ",".join("abcdefghijk"), None, "from 1 to 10 models"),

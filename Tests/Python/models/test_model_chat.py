@@ -200,6 +200,7 @@ def tokens(*pieces: tuple[bytes, float]) -> list[dict]:
     return [{"token": "?", "bytes": list(piece), "logprob": math.log(chance)} for piece, chance in pieces]
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize(("kind", "answer", "logprobs", "score"), [
     # llama.cpp lists the tokens of a fence that it removes from the message.
     ("classification", {"label": "é"},

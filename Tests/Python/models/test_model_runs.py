@@ -106,6 +106,7 @@ def test_a_new_version_predicts_only_waiting_tasks_beside_the_old_predictions(si
     assert {entry["model"]: entry["predictions"] for entry in measured} == {"tiny@1": 6, "tiny@2": 5}
 
 
+@pytest.mark.slow
 def test_a_task_that_is_settled_during_a_run_is_not_sent(site, server):
     model = project_of_tones(site, 3)
     model.connect(server.url, limits=ONE_CHUNK_A_REQUEST)
@@ -135,6 +136,7 @@ def test_a_model_without_word_times_gets_one_chunk_at_a_time(site):
     assert drafts(model) == TONES and model.desk()[0]["suggestion_words"][0]["confidence"] == 0.5
 
 
+@pytest.mark.slow
 def test_music_is_not_mistaken_for_a_response_without_word_times(site, server):
     model = project_of_tones(site)
     model.connect(server.url, prices=PRICED["prices"], limits={"window": 4})
@@ -171,6 +173,7 @@ def test_a_language_that_the_model_rejects_is_left_out_only_for_its_recordings(s
     assert [request.form.get("language") for request in server.requests] == [["lb"], None, ["en"]]
 
 
+@pytest.mark.slow
 def test_a_moved_cut_gets_new_drafts(site, server):
     model = project_of_tones(site, 2)
     model.connect(server.url)
@@ -179,6 +182,7 @@ def test_a_moved_cut_gets_new_drafts(site, server):
     assert counts(model.wait(lambda run: run["id"] > first["id"] and run["state"] == "done")) == ("done", 2, 0, 1)
 
 
+@pytest.mark.slow
 def test_a_busy_server_is_waited_for_and_costs_nothing(site, server):
     model = project_of_tones(site, 2)
     model.connect(server.url, **PRICED)
@@ -192,6 +196,7 @@ def test_a_busy_server_is_waited_for_and_costs_nothing(site, server):
     assert server.requests[1].arrived - server.requests[0].arrived >= 2
 
 
+@pytest.mark.slow
 def test_a_late_response_does_not_hide_why_the_run_waits(site, server):
     model = project_of_tones(site, 2)
     model.connect(server.url, limits=ONE_CHUNK_A_REQUEST | {"concurrency": 2})
@@ -223,6 +228,7 @@ def test_an_automatic_run_takes_up_what_failed_ones_left_of_its_model(
     assert counts(model.wait())[:3] == ("done", predicted, 0)
 
 
+@pytest.mark.slow
 def test_a_server_that_goes_away_is_waited_for(site):
     with ModelServer(transcribe_tones) as gone:
         model = project_of_tones(site, 2)
@@ -233,6 +239,7 @@ def test_a_server_that_goes_away_is_waited_for(site):
         assert counts(model.wait()) == ("done", 2, 0, 2)
 
 
+@pytest.mark.slow
 def test_a_lost_response_with_a_price_is_asked_for_again_only_on_request(site, server):
     model = project_of_tones(site)
     model.connect(server.url, prices=PRICED["prices"], limits=ONE_CHUNK_A_REQUEST)
@@ -261,6 +268,7 @@ def test_a_response_that_takes_too_long_is_lost_too(site, server):
     assert counts(model.run(retry_failed=True)) == ("done", 1, 0, 1)
 
 
+@pytest.mark.slow
 def test_a_model_with_a_key_counts_as_paid_even_without_a_price(site, server):
     model = project_of_tones(site, 3)
     model.connect(server.url, key="sk-secret")
@@ -268,6 +276,7 @@ def test_a_model_with_a_key_counts_as_paid_even_without_a_price(site, server):
     assert counts(model.run()) == ("done", 2, 1, 3) and len(server.requests) == 3
 
 
+@pytest.mark.slow
 def test_a_free_model_is_asked_again(site, server):
     model = project_of_tones(site)
     model.connect(server.url)
@@ -276,6 +285,7 @@ def test_a_free_model_is_asked_again(site, server):
     assert drafts(model) == TONES
 
 
+@pytest.mark.slow
 def test_a_rejected_chunk_does_not_hold_up_the_others(site):
     def respond(request):
         heard = transcribe_tones(request)
@@ -298,7 +308,7 @@ def test_a_model_that_only_talks_nonsense_is_stopped(site, server):
     assert counts(run) == ("failed", 0, 10, 10) and run["problem"]["code"] == "invalid_response"
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("fault", "code"), [
     ((401, {"error": {"message": "Incorrect API key: sk-secret"}}), "unauthorized"),
     ((429, {"error": {"code": "insufficient_quota"}}), "out_of_credit"),
@@ -330,6 +340,7 @@ def test_the_limits_of_spending_and_rate_hold(site, server):
     assert (datetime.fromisoformat(run["finished_at"]) - datetime.fromisoformat(run["created_at"])).seconds >= 2
 
 
+@pytest.mark.slow
 def test_cancelling_keeps_the_response_that_is_on_its_way(site, server):
     model = project_of_tones(site)
     model.connect(server.url, **PRICED)

@@ -147,6 +147,7 @@ def test_drafts_make_annotators_agree_and_tasks_without_one_are_in_neither_arm(s
     assert holdout["difference"]["agreement"]["value"] == 1 and bounds(holdout["difference"]["agreement"])[0] > 0.5
 
 
+@pytest.mark.slow
 def test_too_little_data_gives_no_estimate_and_labels_from_drafts_are_not_representative(sqlite_team):
     project, items = Project(sqlite_team, dispatch={"prefill": True}), reviews(60)
     assert project.call("GET", "model/report") == {"tasks": 0, "is_sample": False, "models": []}
@@ -159,6 +160,7 @@ def test_too_little_data_gives_no_estimate_and_labels_from_drafts_are_not_repres
     assert not report(project)["is_representative"]
 
 
+@pytest.mark.slow
 def test_items_without_a_group_have_no_speaker(sqlite_team):
     project, items = Project(sqlite_team), reviews(3)
     project.send([{"id": text, "text": text, "prediction": "good"} for text in items], "plain", {"model": "m1"})
@@ -168,6 +170,7 @@ def test_items_without_a_group_have_no_speaker(sqlite_team):
     assert model["accuracy"]["labels"]["compared"] == 3 and model["speakers"] == {"total": 0, "largest": []}
 
 
+@pytest.mark.slow
 def test_each_model_is_measured_apart_and_the_latest_comes_first(sqlite_team):
     project, items = Project(sqlite_team), reviews(60)
     import_reviews(project, items)

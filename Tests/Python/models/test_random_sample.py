@@ -61,6 +61,7 @@ def test_a_project_with_few_groups_is_proposed_single_tasks(sqlite_team):
     assert {desk.tickets[task["id"]].truth for task in drawn} == set(TOPICS)
 
 
+@pytest.mark.slow
 def test_two_large_groups_among_many_small_ones_are_not_drawn_whole(sqlite_team):
     rows = tickets(800)
     for ticket in rows[:400]:
@@ -92,6 +93,7 @@ def test_accuracy_on_a_sorted_file_is_representative_only_with_a_sample(team):
     assert binomtest(labels["matched"], labels["compared"], true).pvalue > 1e-6
 
 
+@pytest.mark.slow
 def test_contested_tasks_keep_it_from_being_representative(sqlite_team):
     desk = Desk(sqlite_team, tickets(200), policy="2/2")
     tasks = desk.call("PUT", "sample", {"share": 0.3})["sample"]["undecided"]
@@ -120,6 +122,7 @@ def test_prefilled_and_accepted_tasks_cannot_join_and_its_own_are_never_accepted
     assert not desk.sample["is_representative"]
 
 
+@pytest.mark.slow
 def test_it_grows_until_a_model_has_touched_the_rest_and_can_be_drawn_anew(team):
     desk = Desk(team, tickets(200))
     small, large = (set(desk.call("PUT", "sample", {"share": share})["sample"]["undecided"]) for share in (0.15, 0.3))
@@ -139,6 +142,7 @@ def test_it_grows_until_a_model_has_touched_the_rest_and_can_be_drawn_anew(team)
     )
 
 
+@pytest.mark.slow
 def test_the_holdout_is_its_share_and_other_settings_leave_it_alone(sqlite_team):
     desk = Desk(sqlite_team, tickets(120))
     tasks = desk.call("PUT", "sample", {"share": 1 / 3})["sample"]["undecided"]

@@ -246,6 +246,7 @@ def test_the_threshold_is_validated_and_copied(site):
     assert copy.call("GET", "/model/retraining")["threshold"] == 7
 
 
+@pytest.mark.slow
 def test_several_servers_and_a_restart_repeat_no_event(tmp_path, database):
     data, options = tmp_path / "data", ["--private-webhooks", *database]
     with Receiver() as receiver:
@@ -264,6 +265,7 @@ def test_several_servers_and_a_restart_repeat_no_event(tmp_path, database):
     assert [json.loads(each["payload"])["data"]["labels"] for each in deliveries] == [3, 2, 1]
 
 
+@pytest.mark.slow
 def test_a_connected_model_goes_around_the_wheel(site, export):
     created = site.create_project(next(names), policy="1/1", chunking={"min": 0.5, "max": 2.5, "pause": 0.2})
     project, model = Pets(site.lead, created["id"]), ProjectModel(site.lead, created)

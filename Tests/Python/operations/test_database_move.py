@@ -460,6 +460,7 @@ def test_a_target_that_is_not_utf8_is_refused(data, encoding):
         assert_refused(data, url, "UTF")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [
     "UPDATE audit_event SET detail = 'nothing' WHERE sequence = 3",
     "DELETE FROM audit_event WHERE sequence = (SELECT MAX(sequence) FROM audit_event)",

@@ -54,6 +54,7 @@ def test_a_backup_restores_and_exports_the_same_rows(tmp_path):
     assert_same_rows(81, tmp_path / "new", [], tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.both_databases
 def test_a_draw_is_reconstructed_or_said_to_be_unknown(tmp_path, database):
     with logins(older_data(81, tmp_path / "data", database, CHANGES), database) as log_in:

@@ -140,6 +140,7 @@ def test_a_stop_sends_the_last_spans(tmp_path):
         assert trace in {span.trace_id for span in collector.spans}
 
 
+@pytest.mark.slow
 def test_jobs_and_webhooks_are_traced(tmp_path):
     data = tmp_path / "data"
     with Collector() as collector, Receiver() as receiver:
@@ -217,6 +218,7 @@ def figure(admin: Client, name: str) -> int:
         return int(re.search(rf"^{name} (\d+)$", answer.read().decode(), re.MULTILINE)[1])
 
 
+@pytest.mark.slow
 def test_spans_that_nobody_takes_are_counted(tmp_path):
     data = tmp_path / "data"
     with Collector(400) as collector, Server(data, options(collector)) as visitor:
@@ -249,6 +251,7 @@ def test_headers_that_are_wrong_are_named_and_not_shown(tmp_path):
     assert "U0VDUkVUS0VZ" not in done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_a_collector_that_is_silent_holds_up_nobody(tmp_path):
     data = tmp_path / "data"
     with socket.socket() as hole:
@@ -280,6 +283,7 @@ def is_open(connection: socket.socket) -> bool:
     return False
 
 
+@pytest.mark.slow
 def test_without_a_collector_nothing_is_passed_on(tmp_path):
     data = tmp_path / "data"
     with Receiver() as receiver, Server(data, ["--private-webhooks"]) as visitor:

@@ -77,6 +77,7 @@ def test_every_message_is_used(page_source):
     assert [key for key in catalogue("en") if key not in quoted and not key.startswith(prefixes)] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", PLURAL_FORMS)
 def test_every_message_of_the_server_has_its_arguments_but_not_its_options(language, swift_messages):
     translated = server_catalogue("en") | server_catalogue(language)
@@ -165,6 +166,7 @@ def test_the_pages_use_the_words_of_the_field():
     assert [key for key, text in texts.items() if re.search(avoided, PLACEHOLDER.sub("", text), re.IGNORECASE)] == []
 
 
+@pytest.mark.slow
 def test_every_default_kind_of_error_has_a_message(site):
     for kind, labels in [("transcription", []), ("classification", ["a", "b"]), ("multilabel", ["a"]), ("rating", []),
                          ("span", ["a"]), ("pairwise", [])]:

@@ -92,6 +92,7 @@ def test_results_are_paired_with_their_calls():
     assert dict(zip(PAIRINGS, found, strict=True)) == {name: results for name, (_, results) in PAIRINGS.items()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_error, summaries", [
     (False, {
         '{"a": 1, "a": 2}': "Returned 2 fields", "[[1, 2]]": "Returned 1 item", "[]": "Returned 0 items",

@@ -197,6 +197,7 @@ def test_an_answer_is_undone_or_opened_for_correction_and_the_draft_stays(site, 
         ("ada", "one", "corrected"), ("ada", "too", "withdrawn")]
 
 
+@pytest.mark.slow
 def test_a_skip_can_be_undone_and_a_flag_moves_on(site, new_page):
     team = Team(site, ["ada"], tasks=3)
     page = open_desk(new_page, team, "ada")
@@ -214,6 +215,7 @@ def test_a_skip_can_be_undone_and_a_flag_moves_on(site, new_page):
     assert team.work("ada")["tasks"] == 1
 
 
+@pytest.mark.slow
 def test_leaving_the_page_hands_the_tasks_to_colleagues(site, new_page):
     team = Team(site, ["ada", "ben"], tasks=2)
     page = open_desk(new_page, team, "ada")
@@ -222,6 +224,7 @@ def test_leaving_the_page_hands_the_tasks_to_colleagues(site, new_page):
     wait_for(lambda: team.work("ben")["tasks"] == 2, "the tasks to be released")
 
 
+@pytest.mark.slow
 def test_the_list_leads_to_a_returned_answer_and_then_says_done(site, new_page):
     team = Team(site, ["ida"], tasks=1)
     team.answer("ida", "cat")
@@ -271,6 +274,7 @@ def test_a_lead_sends_an_answer_back_from_the_task_and_sees_its_record(site, new
     assert team.take("ada")[0]["returned"] == {"answer": "dog", "remark": "It purrs."}
 
 
+@pytest.mark.slow
 def test_an_answer_on_which_the_server_keeps_failing_holds_up_only_its_own_task(site, new_page):
     team = Team(site, ["ada"], tasks=3)
     failing = f"**/assignments/{team.take('ada')[0]['assignment']['id']}/annotation"

@@ -164,7 +164,7 @@ def test_a_lead_is_told_the_open_tasks_where_their_own_are_too_many_to_count(sit
         expect(open_desk(page, project, name).locator("#tasks-left")).to_have_text(text)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("viewport", [LAPTOP, NARROW], ids=["laptop", "phone"])
 def test_a_toast_covers_neither_the_top_bar_nor_the_controls(site, new_page, viewport):
     project = text_project(site, f"Toast {viewport['width']}", [REVIEW, SENTENCE], **MOODS)

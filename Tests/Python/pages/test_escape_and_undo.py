@@ -123,7 +123,7 @@ def test_a_decision_that_was_corrected_since_has_no_undo(site, new_page):
     assert [entry.get_by_role("button", name="Undo").count() for entry in entries.all()] == [1, 0]
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("links_to_open_task", [False, True])
 def test_the_page_of_contested_tasks_marks_only_what_it_shows_as_seen(site, new_page, links_to_open_task):
     name = f"expert-{links_to_open_task}"

@@ -100,6 +100,7 @@ def test_many_labels_share_the_chance_of_a_false_alarm():
         "The judge matched people on 50 of 57 tasks.", "The judge says “b” too often"]
 
 
+@pytest.mark.slow
 def test_slice_is_named_only_if_it_clearly_differs():
     def sliced(*estimates) -> dict:
         return figures(slices=[{"value": chr(65 + n), "shares": [share(*each)]} for n, each in enumerate(estimates)])

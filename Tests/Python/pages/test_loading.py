@@ -18,6 +18,7 @@ def test_no_control_shows_before_the_session_is_known(site, new_page, path):
     assert page.locator(":is(button, input, select, textarea):visible").count() == 0
 
 
+@pytest.mark.slow
 def test_the_frame_needs_no_script(site, new_page):
     page = new_page(site.base)
     page.route("**/*.js", lambda route: route.fulfill(content_type="text/javascript", body=""))

@@ -153,6 +153,7 @@ def test_a_token_is_made_used_and_revoked(site, project, new_page):
         program.call("GET", "/api/v1/projects")
 
 
+@pytest.mark.slow
 def test_a_password_is_changed_by_whoever_knows_it(site, new_page):
     new = "a longer one than before"
     site.add_annotator("mira")
@@ -182,6 +183,7 @@ def test_a_password_is_changed_by_whoever_knows_it(site, new_page):
     assert Client(site.base).call("POST", "/api/v1/session", {"name": "mira", "password": new})["token"]
 
 
+@pytest.mark.slow
 def test_the_record_is_shown_and_verified(site, project, new_page):
     page = new_page(site.base)
     log_in(page, "lead", "/audit")

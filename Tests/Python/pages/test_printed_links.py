@@ -33,12 +33,14 @@ def test_the_setup_link_is_all_that_a_new_server_needs(chromium, tmp_path):
     assert (tmp_path / "quorum-data/quorum.sqlite").exists()
 
 
+@pytest.mark.slow
 def test_the_setup_link_uses_the_public_url(tmp_path):
     with setup_link(tmp_path, "--public-url", "https://quorum.example.org/") as link:
         token = (tmp_path / "quorum-data/setup-token").read_text().strip()
         assert link == f"https://quorum.example.org/setup?token={token}"
 
 
+@pytest.mark.slow
 def test_a_public_url_that_cannot_be_used_gets_a_warning(tmp_path, capfd):
     with setup_link(tmp_path, "--public-url", "quorum.example.org") as link:
         assert link.startswith("http://127.0.0.1:")
@@ -60,6 +62,7 @@ def test_a_public_url_with_a_path_is_refused(tmp_path, arguments, location):
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_an_invitation_uses_the_public_url(site):
     site.create_project("Calls")
     invite = [quorum_binary(), "user", "invite", "--data", site.data, "--project", "Calls", "--role", "annotator"]

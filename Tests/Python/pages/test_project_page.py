@@ -79,6 +79,7 @@ def test_the_forecast_is_shown_and_who_needs_a_look_leads_to_their_answers(sqlit
     expect(page.locator("#disagreements li")).to_have_text("bad or good24")
 
 
+@pytest.mark.slow
 def test_a_failed_cancel_is_reported_and_can_be_retried(sqlite_team, new_page):
     site = sqlite_team
     page = new_page(site.base)
@@ -96,6 +97,7 @@ def test_a_failed_cancel_is_reported_and_can_be_retried(sqlite_team, new_page):
     expect(page.locator("#jobs")).to_be_hidden()
 
 
+@pytest.mark.slow
 def test_the_label_of_a_finished_chart_is_clear_of_its_line(sqlite_team, page):
     project = Project(sqlite_team)
     project.add("t", 2)
@@ -119,7 +121,7 @@ def test_a_new_project_has_no_chart_before_two_settled_tasks_and_then_no_pace(sq
     expect(page.locator("#timeline p")).to_have_text("It is too early to say when you will finish.")
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("age, steps", [(59, 60), (69, 10)])
 def test_the_chart_of_a_stalled_project_has_days_or_weeks_from_its_first_answer(sqlite_team, page, age, steps):
     project = Project(sqlite_team)
@@ -137,7 +139,7 @@ def test_the_chart_of_a_stalled_project_has_days_or_weeks_from_its_first_answer(
     assert page.locator(".growth .trend").get_attribute("d").count("L") == steps
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize("now, left, title, axis, steps", [
     ("09:25", 8, "in the first 5 minutes", ["2:51 PM", "Now"], 5),
     ("10:20", 8, "in the first 60 minutes", ["2:51 PM", "Now"], 60),

@@ -32,6 +32,7 @@ def test_the_desk_is_not_ready_before_it_shows_its_task_even_if_the_clock_stands
     assert page.evaluate("firstReady") == ["Text 0", False]
 
 
+@pytest.mark.slow
 def test_a_page_is_not_ready_while_a_request_is_open(site, new_page):
     page = new_page(site.base)
     page.expected.append("ERR_FAILED")
@@ -48,6 +49,7 @@ def test_a_page_is_not_ready_while_a_request_is_open(site, new_page):
     assert "cannot be reached" in page.get_by_role("alert").inner_text()
 
 
+@pytest.mark.slow
 def test_a_page_that_redirects_is_never_ready(site, new_page):
     page = new_page(site.base)
     page.expected.append("401")

@@ -128,6 +128,7 @@ def test_a_group_that_somebody_else_changed_is_shown_again_and_not_labeled(site,
     expect(page.locator(".toast")).to_contain_text("labeled: b")
 
 
+@pytest.mark.slow
 def test_a_group_that_needs_a_second_reviewer_is_not_opened_again(site, new_page):
     project = Project.create(site.lead, adjudication={"experts": 2})
     project.import_answers(dict.fromkeys(TEXTS[:3], "ab"))
@@ -139,6 +140,7 @@ def test_a_group_that_needs_a_second_reviewer_is_not_opened_again(site, new_page
     assert labels(project) == [None] * 3
 
 
+@pytest.mark.slow
 def test_a_group_gets_an_answer_to_every_question_of_a_form(site, new_page):
     rows = [{"id": number, "text": text} for number, text in enumerate(TEXTS[:3])]
     team = FormTeam(site, [choice("safe"), choice("kind")], rows, [{"name": "text"}])

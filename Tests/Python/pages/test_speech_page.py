@@ -58,6 +58,7 @@ def test_the_states_are_responses_that_the_api_describes(site):
             jsonschema.validate(state[resource], content["schema"] | {"components": api["components"]})
 
 
+@pytest.mark.slow
 def test_the_states_offer_the_models_that_the_server_offers(site, project):
     assert site.lead.call("GET", f"/api/v1/projects/{project}/model/local") | {"install_command": None} == LOCAL
 
@@ -100,6 +101,7 @@ def test_runaway_clip_is_named_apart_from_the_verdict(open_state):
     expect(page.get_by_role("dialog")).to_contain_text("Fold it four times.")
 
 
+@pytest.mark.slow
 def test_download_points_to_its_readme(open_state):
     expect(open_state("result").get_by_text("README.md in the download").first).to_be_visible()
 
@@ -113,6 +115,7 @@ def test_captions_hide_neither_a_training_nor_its_result(open_state):
     expect(open_state("captions").locator("#captions")).to_have_attribute("aria-current", "step")
 
 
+@pytest.mark.slow
 def test_a_long_example_is_cut_to_the_words_that_changed(open_state):
     page = open_state("result")
     expect(page.locator(".heard dd").first).to_have_text("…simple loaf, and as on every other morning we feed the van…")
@@ -150,6 +153,7 @@ def test_a_wrong_language_is_shown_where_people_work_and_can_be_corrected(site, 
     assert site.lead.call("GET", f"/api/v1/projects/{project}/sources")["sources"][0]["language"] == "de"
 
 
+@pytest.mark.slow
 def test_a_video_in_another_language_goes_to_the_original_whisper(open_state):
     page = open_state("captions")
     expect(page.locator("#headline")).to_contain_text("2 of your 5 files")
@@ -194,6 +198,7 @@ def test_warnings_places_and_tracks_are_shown_and_another_track_can_be_chosen(op
     assert sent.value.url.endswith(f"?filename=Screen.mp4&group=Dana&language=en&model={OWN}&track=0")
 
 
+@pytest.mark.slow
 def test_file_without_speech_is_no_success_and_can_be_tried_anyway(open_state):
     page = open_state("captions-without-speech")
     expect(page.locator("#headline")).to_have_text("No captions were written.")
@@ -205,6 +210,7 @@ def test_file_without_speech_is_no_success_and_can_be_tried_anyway(open_state):
         choose_again(page, "Jingle.mp4")
 
 
+@pytest.mark.slow
 def test_recording_that_cannot_be_cut_into_tasks_says_why(open_state):
     page = open_state("captions-not-cut")
     expect(page.locator("#captions")).to_contain_text("could not be prepared for correcting. The disk is full.")
@@ -270,11 +276,13 @@ def test_caption_upload_obeys_the_rules_and_its_speaker_limits_an_erasure(tmp_pa
         assert [file["filename"] for file in project.call("GET", "captions")["captions"]] == ["Named.wav"]
 
 
+@pytest.mark.slow
 def test_storage_lists_the_trained_models(open_state):
     models = open_state("result", "/projects/{}/sources#storage").get_by_role("region", name="Trained models")
     expect(models).to_contain_text(f"{OWN}Whisper base, trained on version v1")
 
 
+@pytest.mark.slow
 def test_my_words_are_the_glossary(site, project, open_state):
     page = open_state("ready")
     page.get_by_role("button", name="Remove: levain").press("Enter")

@@ -223,6 +223,7 @@ def test_the_export_page_drops_the_link_to_a_deleted_export(site, project, new_p
     assert download_export(page).failure() is None
 
 
+@pytest.mark.slow
 def test_sizes_are_reloaded_until_they_are_measured(site, project, new_page):
     page = new_page(site.base)
     unmeasured = storage(site, project) | {"measuring": True}

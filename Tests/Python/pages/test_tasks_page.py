@@ -271,6 +271,7 @@ def test_the_panel_shows_settled_labels_around_a_task_but_no_open_answers(site, 
     assert project.call("GET", "/task-search")["tasks"][2]["hidden"]
 
 
+@pytest.mark.slow
 def test_a_version_names_its_filter_and_export_options_in_words(site, new_page):
     tasks = create_messages(site.lead, "described")
     path = f"/api/v1/projects/{tasks.id}"

@@ -95,6 +95,7 @@ def calls(admin):
     return [call for methods in CheckedAPI(admin).get_openapi()["paths"].values() for call in methods.values()]
 
 
+@pytest.mark.slow
 def test_every_call_has_its_own_method(calls):
     names = [call["x-name"] for call in calls]
     assert sorted(names) == [name for name in dir(API) if not name.startswith(("_", "iter_"))]
@@ -181,6 +182,7 @@ def test_resumable_upload_and_erasure(admin, api, project):
     assert len(api.list_erasures(project)["erasures"]) == len(api.iter_erasures(project)) == 1
 
 
+@pytest.mark.slow
 def test_labeling(admin, api):
     project = api.create_project({"name": "Digits", "kind": "transcription", "policy": "1/1"})["id"]
     api.upload_source(project, recording(["digits/4", "digits/7"], seed=1), filename="4 & 7.wav")
@@ -196,6 +198,7 @@ def test_labeling(admin, api):
     assert events["progress"]["tasks"] == api.get_progress(project)["tasks"]
 
 
+@pytest.mark.slow
 def test_adjudication_and_groups(api, project):
     import_answers(api, project, "good", "bad")
     task = api.list_contested_tasks(project)["tasks"][0]["task"]["id"]
@@ -220,6 +223,7 @@ def test_quality_and_predictions(api, project):
     assert api.undo_acceptance(project, acceptance["id"])["undone_at"]
 
 
+@pytest.mark.slow
 def test_versions(admin, api, project):
     import_answers(api, project, "good", "good")
     version = api.freeze_version(project, {"ratios": {"train": 1, "validation": 0, "test": 0}})

@@ -30,6 +30,7 @@ def test_search_by_words_equals_scikit_learn():
     assert found.text.tolist() == [TEST[3]]
 
 
+@pytest.mark.slow
 def test_search_by_vectors(tmp_path, monkeypatch):
     monkeypatch.setenv("QUORUM_CACHE", str(tmp_path))
     rows, matrix = vectors.ROWS, vectors.matrix(vectors.ROWS)

@@ -61,6 +61,7 @@ def variables(method, admin, shared_project, tmp_path):
         yield {"address": admin.address, "token": admin.token, "client": admin, "project": project}
 
 
+@pytest.mark.slow_variants
 @pytest.mark.parametrize("method", METHODS)
 def test_example(method, variables, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

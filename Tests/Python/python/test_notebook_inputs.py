@@ -40,6 +40,7 @@ def test_folds_of_scikit_learn():
     assert not shuffled and len(shuffled) == 2
 
 
+@pytest.mark.slow
 def test_an_index_of_times_or_groups_is_checked_and_hides_no_copy():
     frame = pandas.DataFrame({"text": [TEXTS[1], *TEXTS[1:]]}, index=pandas.date_range("2024-01-01", periods=60))
     report = quorum_data.measure(frame[::2], frame[1::2], checks="leakage")

@@ -99,6 +99,7 @@ def test_clean_warns_if_moved_rows_do_not_fit(make):
     assert "extra" not in str(moved)
 
 
+@pytest.mark.slow_variants
 @each_library
 def test_clean_warns_if_it_drops_an_unlabeled_row_instead_of_moving_it(make):
     test = {"text": ORIGIN["text"], "author": ORIGIN["author"]}

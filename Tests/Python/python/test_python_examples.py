@@ -56,6 +56,7 @@ def test_the_notebook_runs_top_to_bottom(tmp_path, monkeypatch):
     assert not any("Warning" in output.get("text", "") for output in outputs)
 
 
+@pytest.mark.slow
 def test_a_report_leaves_the_page_around_it_alone(new_page):
     markup = '"></iframe><style>h1{color:red}</style>'
     report = quorum_data.measure(pd.DataFrame({"text": [markup, "fine", markup], markup: [1, 0, 1]}), label=markup)

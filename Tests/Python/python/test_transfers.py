@@ -91,6 +91,7 @@ def test_a_rejected_upload_reports_the_reason(admin, project, resumable):
         admin.upload(project, LARGE_FILE * 4, filename="noise.wav", resumable=resumable)
 
 
+@pytest.mark.slow
 def test_a_download_resumes_unless_the_file_changed(admin, client, proxy, project, tmp_path):
     label_and_export(admin, project)
     proxy.faults += [None, 1, *["truncate response"] * 5]
@@ -125,6 +126,7 @@ def test_an_update_is_retried_only_if_it_was_never_sent(client, proxy, project, 
     assert len(delays) == 6
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("progress", "has_tqdm"), [(True, True), (True, False), (None, True)])
 def test_progress_bars(admin, project, progress, has_tqdm, tmp_path, capsys, monkeypatch):
     if not has_tqdm:

@@ -68,6 +68,7 @@ def failed_checks(path):
     return [case.name for suite in JUnitXml.fromfile(path) for case in suite if case.is_failure]
 
 
+@pytest.mark.slow
 def test_gitlab(leaks):
     job = example("gitlab-ci.yml")["measure-data"]
     shell("\n".join(job["script"]), status=int(leaks))
@@ -76,6 +77,7 @@ def test_gitlab(leaks):
     assert ("leakage.exact_overlap" in failed_checks(job["artifacts"]["reports"]["junit"])) == leaks
 
 
+@pytest.mark.slow
 def test_pytest(leaks, monkeypatch):
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     shutil.copy(EXAMPLES / "test_data.py", ".")
@@ -126,6 +128,7 @@ def test_the_example_of_an_acceptance_works(checkout):
     assert "1 finding accepted" in shell("quorum measure --settings quorum.yaml")
 
 
+@pytest.mark.slow
 def test_a_baseline_accepts_only_known_flaws(leaks):
     shell("quorum measure data --json baseline.json --fail-on none")
     write_dataset(leaks=True)

@@ -49,6 +49,7 @@ def text_of(path):
     return " ".join(re.sub(r"<[^>]+>", "", article).split())
 
 
+@pytest.mark.slow
 def test_every_option_of_a_command_is_on_its_page(built):
     for command in (["measure"], ["serve"], ["export", "publish"], ["version", "freeze"]):
         printed = subprocess.check_output([quorum_binary(), *command, "--help"], text=True)
@@ -67,6 +68,7 @@ def test_every_check_has_a_page_without_names_from_the_code(built):
     assert "psi_warn 0.1 population stability index" in text_of(built / "reference/checks/all/drift.columns.html")
 
 
+@pytest.mark.slow
 def test_fields_have_types_and_meanings(built):
     assert "gold.rate number The fraction of served tasks that are gold." in text_of(built / "api/objects.html")
     assert "gold.rate? number or null The fraction of served tasks" in text_of(built / "api/projects.html")
@@ -87,6 +89,7 @@ def test_a_field_without_a_comment_is_reported(tmp_path, monkeypatch):
         Reference(Document({}, {"Box": box}), Meanings(SwiftSource(tmp_path))).generate({})
 
 
+@pytest.mark.slow
 def test_the_sample_files_can_be_downloaded(built):
     assert 'href="../../examples.zip"' in (built / "repository/examples/index.html").read_text()
     with zipfile.ZipFile(built / "examples.zip") as archive:
@@ -112,6 +115,7 @@ def test_search_works_from_a_file_and_nothing_comes_from_other_hosts(built, page
     assert schemes <= {"file", "data"}
 
 
+@pytest.mark.slow
 def test_copying_a_terminal_session_gives_only_its_commands(built, page):
     page.goto((built / "how-to/deduplicate.html").as_uri())
     page.evaluate("document.addEventListener('copy', (event) => window.copied = event.target.value)")

@@ -40,6 +40,7 @@ def test_a_pending_update_replaces_the_installed_library(bundle, tmp_path):
     assert (copy.read_text(), package.source, package.source_version) == ("99.0-1", "expat", "99.0-1")
 
 
+@pytest.mark.slow
 def test_an_older_version_does_not(bundle, tmp_path):
     assert archive_with_expat(bundle, tmp_path, "stable-security", "0.1-1").newest_copy(EXPAT)[0] == EXPAT
 

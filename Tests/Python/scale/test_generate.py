@@ -198,7 +198,7 @@ def test_the_truth_lists_exactly_the_equal_rows(planted, rows):
     assert stats.kstest(truth.loc[truth["split"] == "train", "row"] / 1500, "uniform").pvalue > SIGNIFICANCE
 
 
-@pytest.mark.slow_variants
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "similarity"), [("near_duplicate", 0.9), ("near_leak", 0.85)])
 def test_near_copies_have_the_stated_similarity(planted, rows, kind, similarity):
     copies, sources = pairs(rows, read(planted, "truth"), kind)

@@ -129,6 +129,7 @@ def test_a_job_that_begins_and_ends_between_two_looks_is_told(site):
     assert told["data"]["newest"] == job["id"]
 
 
+@pytest.mark.slow
 def test_a_stream_ends_when_its_project_is_deleted(site):
     project = site.create_project("Doomed")["id"]
     with Listener(site.lead, project) as listener:

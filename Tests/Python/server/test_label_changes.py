@@ -173,6 +173,7 @@ def labels_page(site, new_page, request):
     return project, page
 
 
+@pytest.mark.slow
 def test_labels_are_merged_on_the_page_after_a_preview(labels_page):
     project, page = labels_page
     expect(page.get_by_role("row", name="Select kitten").get_by_role("cell").nth(1)).to_have_text("3")

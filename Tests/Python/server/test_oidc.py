@@ -101,6 +101,7 @@ def test_an_invitation_is_accepted_and_the_account_stays(service, open_page):
     assert names.count("Ada Lovelace") == 1
 
 
+@pytest.mark.slow
 def test_who_is_not_known_is_told_what_to_do(service, open_page):
     page = open_page()
     page.expected.append("403")
@@ -114,6 +115,7 @@ def test_who_is_not_known_is_told_what_to_do(service, open_page):
     assert "session.refused" in service.actions()
 
 
+@pytest.mark.slow
 def test_who_says_no_at_the_provider_comes_back(service, open_page):
     page = open_page()
     page.goto("/login")
@@ -143,6 +145,7 @@ def test_an_answer_is_good_once_and_for_one_browser(member, open_page):
     expect(page.get_by_role("alert")).to_contain_text("start again")
 
 
+@pytest.mark.slow
 def test_a_page_of_another_server_is_not_gone_on_with(service, member, open_page):
     page = open_page()
     page.goto("/login?next=https://evil.example/")
@@ -204,6 +207,7 @@ def test_keys_change_and_the_provider_goes_away(service, open_page, tmp_path):
         expect(again.get_by_role("alert")).to_contain_text("cannot be reached")
 
 
+@pytest.mark.slow
 def test_reset_links_are_refused_without_passwords(provider, tmp_path):
     with Service(tmp_path / "data", provider, "--no-passwords") as own:
         for path, body in [
@@ -273,6 +277,7 @@ def test_of_a_provider_for_all_only_the_named_organisations_come(open_page, tmp_
             assert "--oidc-tenants" in Path(own.server.log.name).read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("database", ["postgres"], indirect=True)
 def test_another_server_process_goes_on_with_a_login(provider, tmp_path, database, monkeypatch):
     monkeypatch.setenv("QUORUM_OIDC_SECRET", "any")

@@ -55,6 +55,7 @@ def test_a_checked_data_set_is_cleaned_of_them(site):
     assert check.run(join_similar=True)["outcome"]["cleaned"]["moved"] == 20
 
 
+@pytest.mark.slow
 def test_groups_by_meaning_leave_out_what_differs_in_substance(site, new_page):
     alike = [
         ("My parcel from Oslo hasn't arrived in 3 weeks", "In three weeks, my Oslo parcel has not arrived"),

@@ -1,5 +1,6 @@
 import Consensus
 import QuorumCore
+import TestSupport
 import Testing
 
 @Suite struct WordQuorumTests {
@@ -160,7 +161,7 @@ import Testing
         #expect(standing.text == spoken.joined(separator: " "))
     }
 
-    @Test func beyondTheLimitOfWorkOnlyWholeAnswersCount() throws {
+    @Test(.slow) func beyondTheLimitOfWorkOnlyWholeAnswersCount() throws {
         var generator = SplitMix64(seed: 6)
         let answers = (0..<40).map { _ in Self.words(1500, using: &generator).joined(separator: " ") }
         let standing = WordQuorum.decide(answers, policy: try policy("40/101"))
