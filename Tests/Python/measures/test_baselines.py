@@ -292,3 +292,13 @@ def test_spelling_variants_are_counted_in_values_also_in_an_older_baseline(tmp_p
     more = pandas.read_csv(data)
     more.loc[:39, "town"] = [f"{town} {letter}" for letter in "ABCDEFGHIJKLMNOPQRST" for town in ("Town", "town")]
     assert "values: 2 before, 22 now" in run(write(more, tmp_path / "more.csv"), *gate, expect=(1,)).stderr
+
+
+def test_a_percentage_limits_accepted_spelling_variants(tmp_path):
+    towns = ["Ash", "Elm", "Oak", "Fir", "Yew"] * 36 + ["ash", "ELM"] * 10
+    data = write(pandas.DataFrame({"town": towns, "fee": range(200)}), tmp_path / "data.csv")
+    settings = tmp_path / "settings.yaml"
+    for size, code in {"1%": 0, "0.5%": 1}.items():
+        acceptance = {"check": "integrity.values", "column": "town", "kind": "variant", "size": size, "reason": "Known"}
+        settings.write_text(json.dumps({"version": 1, "accept": [acceptance]}))
+        run(data, "--checks", "integrity.values", "--settings", settings, "--fail-on", "integrity:warn", expect=(code,))
